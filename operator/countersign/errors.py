@@ -4,6 +4,7 @@ Their messages are shown in the status of objects, so they explain what to do ne
 """
 
 from http import HTTPStatus
+from typing import Self, cast
 
 OUTCOME_UNKNOWN = "OutcomeUnknown"
 """Reason of the condition if it is unknown whether an interrupted execution had an effect."""
@@ -18,7 +19,6 @@ _DENIALS = (
     "security context constraint",
     "exceeded quota",
 )
-_TRANSIENT_CODES = frozenset({408, 409, 429, 500, 502, 503, 504})
 
 
 class CountersignError(Exception):
@@ -30,7 +30,14 @@ class ApiError(CountersignError):
 
     ``code`` is the HTTP status code, or None if there was no complete response. ``reason`` is the
     ``reason`` of the ``Status`` (``NotFound``, ``Conflict`` …). ``retry_after`` is in seconds.
+    Like ``OSError``, it becomes the subclass that fits its code, so handlers name what they expect.
     """
+
+    def __new__(
+        cls, *args: str, code: int | None = None, reason: str | None = None, **_: object
+    ) -> Self:
+        chosen = _class_of(code, reason) if cls is ApiError else cls
+        return cast("Self", super().__new__(chosen, *args))
 
     def __init__(
         self,
@@ -45,21 +52,38 @@ class ApiError(CountersignError):
         self.reason = reason
         self.retry_after = retry_after
 
-    @property
-    def not_found(self) -> bool:
-        """Whether the object does not exist.
 
-        The code 404 alone does not prove it: a proxy may have sent it, or the path may be unknown.
-        """
-        return self.code == HTTPStatus.NOT_FOUND and self.reason == "NotFound"
-
-    @property
-    def conflict(self) -> bool:
-        """Whether a precondition does not hold, or an object to create already exists."""
-        return self.code == HTTPStatus.CONFLICT
+class ConflictError(ApiError):
+    """A precondition does not hold, or an object to create already exists."""
 
 
-class NoAccountError(ApiError):
+class RefusedError(ApiError):
+    """The API server has given an answer that a retry would not change."""
+
+
+class AbsentError(RefusedError):
+    """The object does not exist."""
+
+
+class ForbiddenError(RefusedError):
+    """Permissions, or an admission policy, do not allow the request."""
+
+
+def _class_of(code: int | None, reason: str | None) -> type[ApiError]:
+    match code:
+        case 409:
+            return ConflictError
+        case None | 408 | 429 | 500 | 502 | 503 | 504:
+            return ApiError
+        case 403:
+            return ForbiddenError
+        case 404 if reason == "NotFound":  # A proxy, or an unknown path, gives the code alone.
+            return AbsentError
+        case _:
+            return RefusedError
+
+
+class NoAccountError(ForbiddenError):
     """The service account that an action runs as does not exist, or is being deleted."""
 
     def __init__(self, account: str) -> None:
@@ -68,7 +92,7 @@ class NoAccountError(ApiError):
         super().__init__(message, code=HTTPStatus.FORBIDDEN, reason="Forbidden")
 
 
-class NotAllowedError(ApiError):
+class NotAllowedError(ForbiddenError):
     """The service account that an action runs as does not allow this operation."""
 
     def __init__(self, account: str, operation: str, allowed: str) -> None:
@@ -109,9 +133,7 @@ class StoreError(CountersignError):
 
 def is_transient(error: Exception) -> bool:
     """Whether a retry may succeed: there was no response, or the response asks for a retry."""
-    if isinstance(error, ExpiredListError):
-        return True
-    return isinstance(error, ApiError) and (error.code is None or error.code in _TRANSIENT_CODES)
+    return isinstance(error, ApiError) and not isinstance(error, RefusedError)
 
 
 def is_denial(error: ApiError) -> bool:

@@ -12,7 +12,7 @@ from countersign.api.incident import Incident, IncidentPhase
 from countersign.api.playbook import PlaybookSpec, PlaybookState, PlaybookStep
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError
+from countersign.errors import ApiError, ConflictError
 from countersign.incidents.playbooks import extended_playbook, extract_playbook, with_outcome
 from countersign.incidents.repository import IncidentRepository
 from countersign.incidents.status import opened, resolved
@@ -137,7 +137,7 @@ async def test_a_status_is_written_into_the_very_object_that_was_read_or_not_at_
     late = resolved(of, approved(request(), plan()), RESTART_WEB, START)
     with pytest.raises(ApiError) as caught:
         await repository.incident_repository.write_incident(of, late)
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
     assert await repository.incident_repository.incident(repository.namespace, "inc-2031") == first
 
 
@@ -171,7 +171,7 @@ async def test_a_playbook_is_made_once(repository: Repository) -> None:
         await repository.incident_repository.create_playbook(
             repository.namespace, "restart-web", drawn()
         )
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
 
 
 async def test_a_playbook_grows_and_its_steps_stay(repository: Repository) -> None:
@@ -188,7 +188,7 @@ async def test_a_playbook_grows_and_its_steps_stay(repository: Repository) -> No
         await repository.incident_repository.extend_playbook(
             made, more.model_copy(update={"title": "late"})
         )
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
     others = (PlaybookStep(operation=operation(replicas=0)),)
     with pytest.raises(ApiError, match="steps of a playbook cannot be changed"):
         await repository.incident_repository.extend_playbook(
@@ -215,7 +215,7 @@ async def test_executions_are_counted_in_the_very_playbook(repository: Repositor
         await repository.incident_repository.write_playbook(
             made, with_outcome(made, "two", after(90), success=True)
         )
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
     assert (await repository.incident_repository.write_playbook(written, written.status)) == written
 
 

@@ -110,3 +110,11 @@ def test_code_outside_operations_asks_for_properties_and_not_for_types() -> None
     unexpected = sorted(test for test in tests if test[0] not in MAY_NAME_OPERATIONS)
     assert unexpected == [], "add a property to Definition or Operation, and ask for that"
     assert {name for name, _ in tests} == MAY_NAME_OPERATIONS
+
+
+def test_no_code_takes_the_text_of_a_path_or_of_an_object_apart() -> None:
+    as_text = re.compile(
+        r"\.(field|described)\.(startswith|endswith|r?partition|r?split|remove\w+)\("
+        r"|\.field (==|!=|in|not in) [(\"]"
+    )
+    assert [file.name for file in FILES if as_text.search(file.read_text())] == []

@@ -10,7 +10,7 @@ from countersign.api.metadata import OBJECT_NAME
 from countersign.api.review import Review
 from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT, Signature
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import (
     NO_SAFEGUARDS,

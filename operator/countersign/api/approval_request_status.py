@@ -33,7 +33,8 @@ from countersign.api.status import (
 from countersign.api.tasks import MAX_TASKS, TaskStatus
 from countersign.api.workloads import WorkloadRecord
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES, MAX_STEPS
 from countersign.operations.model.risk import Risk
 from countersign.schema.models import LeanModel, Model, Time, rule, schema
 

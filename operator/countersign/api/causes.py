@@ -11,7 +11,8 @@ from pydantic import Field
 
 from countersign.api.conditions import STOPPED
 from countersign.errors import OUTCOME_UNKNOWN
-from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.workloads import FAULT_LIMIT
 from countersign.schema.models import Model
 from countersign.schema.notices import Diagnosis, Notice

@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.schema.models import Model, Time
 
 REPORT_LIMIT = 400

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from countersign.operations.holds.marks import MAX_FIELDS
-from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.plan_format import MAX_STEPS, VALUE_LIMIT
 from countersign.schema.models import Model, Time
 
 HoldState = Literal["Held", "Persisted", "Superseded", "Expired", "Ended"]

@@ -8,7 +8,7 @@ from enum import StrEnum
 
 from pydantic import Field
 
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.schema.models import Model, Time
 
 WRITER_LIMIT = 253

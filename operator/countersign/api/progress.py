@@ -14,7 +14,7 @@ from countersign.cluster.interface import OUTPUT_LIMIT
 from countersign.operations.model.change import Change
 from countersign.operations.model.checks import MAX_CHECKS, MAX_URL_CHECKS
 from countersign.operations.model.first_format import MAX_CHANGES
-from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.plan_format import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.model.workloads import Names, ObjectKeys
 from countersign.schema.models import Model, Time

@@ -58,14 +58,3 @@ def with_readiness(
             conditions, kind, value, reason, message, now=now, generation=None
         )
     return conditions
-
-
-def needs_readiness(status: ApprovalRequestStatus) -> bool:
-    """Whether an earlier release has written a status that has to get these conditions.
-
-    That is so for an open request, and for one that was created during the upgrade. Any other
-    finished request keeps its status.
-    """
-    if status.phase is None or status.condition(ConditionType.READY) is not None:
-        return False
-    return not status.phase.terminal or status.observed_generation is not None

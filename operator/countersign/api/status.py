@@ -14,7 +14,7 @@ from countersign.api.progress import PodSpecs
 from countersign.api.signature import MAX_SIGNATURES, USER_NAME_LIMIT
 from countersign.api.workloads import FinalPodCounts
 from countersign.cluster.interface import OUTPUT_LIMIT
-from countersign.operations.model.plan import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.plan_format import MAX_NAMES, MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.workloads import ObjectKeys
 from countersign.schema.models import LeanModel, Model, Time
 from countersign.schema.notices import MAX_ADVICE, Notice

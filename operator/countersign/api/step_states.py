@@ -8,7 +8,7 @@ from countersign.api.conditions import SUSPENDED, ConditionType
 from countersign.api.outcome import OverwrittenStep
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.upgrade import derived_progress
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.caching import once_per_model
 
 StepState = Literal[

@@ -12,7 +12,7 @@ from countersign.api.outcome import OverwrittenStep
 from countersign.api.review import ReviewStatus
 from countersign.api.status import KnowledgeReference
 from countersign.api.workloads import WorkloadRecord
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.schema.models import Model, Time
 
 MAX_TASKS = 32

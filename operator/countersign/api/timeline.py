@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from datetime import datetime
 
 from countersign.api.status import ActorRole, EventStatus, EventType, TimelineEvent
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.text.untrusted import clip
 
 MAX_EVENTS = 20

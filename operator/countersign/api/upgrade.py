@@ -17,7 +17,8 @@ from countersign.api.status import Result, StepResult, TimelineEvent
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.impact.affected_workloads import changes_content, changes_workload
 from countersign.operations.model.affected_pods import USED_BY_PODS
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.wait import Wait
 from countersign.operations.model.workloads import WORKLOADS, Affected
 from countersign.operations.reverse.dependencies import is_created
@@ -198,3 +199,27 @@ def signers_of(event: TimelineEvent, signatures: Sequence[Signature]) -> Sequenc
         return ()
     names = f", {event.actor}, "
     return [each.signer for each in signatures if f", {each.signer}, " in names]
+
+
+# --- What earlier releases did not record ---------------------------------------------------------
+
+
+def needs_readiness(status: ApprovalRequestStatus) -> bool:
+    """Whether an earlier release has written a status that has to get the conditions of readiness.
+
+    That is so for an open request, and for one that was created during the upgrade. Any other
+    finished request keeps its status.
+    """
+    if status.phase is None or status.condition(ConditionType.READY) is not None:
+        return False
+    return not status.phase.terminal or status.observed_generation is not None
+
+
+def has_only_text(result: Result | None) -> bool:
+    """Whether a final result has no facts but those in its message, as before 0.8.0."""
+    return result is None or result.change is None
+
+
+def is_reverted_somewhere(status: ApprovalRequestStatus) -> bool:
+    """Whether the later check of a release up to 0.7.0 has found a revert, of an unknown step."""
+    return status.condition(ConditionType.REVERTED) is not None and not status.overwritten_steps

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 from pydantic import Field
 
-from countersign.operations.model.plan import MAX_STEPS, VALUE_LIMIT
+from countersign.operations.model.plan_format import MAX_STEPS, VALUE_LIMIT
 from countersign.operations.model.workloads import FAULT_LIMIT, WorkloadState
 from countersign.schema.models import Model, Time
 

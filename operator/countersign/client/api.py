@@ -27,7 +27,7 @@ from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.transport.connecting import connect_as_user
 from countersign.cluster.transport.kubeconfig import Context, KubeconfigError, read_context
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL, PLAYBOOK_PLURAL, PLURAL
 from countersign.text.suggestions import suggested
 from countersign.timing.clock import Clock, ServerClock
@@ -115,9 +115,7 @@ class Client:
             return await self.connection.request(
                 Call(method, url, body, form, query=tuple(query.items()))
             )
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError as error:
             raise await listing.no_such_request(self.connection, namespace, short_name) from error
 
     async def create(self, namespace: str, body: JsonObject) -> JsonObject:
@@ -210,8 +208,8 @@ class Client:
         url = ObjectPath(API_VERSION, plural, namespace, name).url
         try:
             return await self.connection.request(Call("GET", url))
-        except ApiError as error:
-            if not error.not_found or not_installed(error):
+        except AbsentError as error:
+            if not_installed(error):
                 raise
             raise NotFoundError(
                 f"There is no {plural.removesuffix('s')} {name} in namespace {namespace}.",

@@ -3,6 +3,7 @@
 import asyncio
 import secrets
 from collections.abc import Iterable
+from contextlib import suppress
 from http import HTTPStatus
 
 from countersign.api.chat_link import LINK_PLURAL, ChatLink, ChatLinkSpec, hash_of
@@ -12,7 +13,7 @@ from countersign.client.groups import for_chat_link
 from countersign.client.transport import listing
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath, PatchType
-from countersign.errors import ApiError, is_transient
+from countersign.errors import AbsentError, ApiError, is_transient
 from countersign.schema.resources import API_VERSION
 
 _LINKS = ObjectPath(API_VERSION, LINK_PLURAL, None).url
@@ -43,11 +44,8 @@ async def own_links(client: Client, service: str | None = None) -> list[ChatLink
 
 async def delete_links(client: Client, links: Iterable[ChatLink]) -> None:
     for link in links:
-        try:
+        with suppress(AbsentError):
             await client.connection.request(Call("DELETE", f"{_LINKS}/{link.metadata.name}"))
-        except ApiError as error:
-            if not error.not_found:
-                raise
 
 
 async def create_link(client: Client, service: str) -> tuple[ChatLink, str]:
@@ -72,9 +70,9 @@ async def wait_for_account(client: Client, link: ChatLink) -> ChatLink:
         try:
             live = await client.connection.request(Call("GET", f"{_LINKS}/{link.metadata.name}"))
             link = ChatLink.model_validate(live)
+        except AbsentError:
+            raise ClientError("The link was deleted before its code was used.") from None
         except ApiError as error:
-            if error.not_found:
-                raise ClientError("The link was deleted before its code was used.") from None
             if not is_transient(error):
                 raise
     return link

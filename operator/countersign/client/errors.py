@@ -4,7 +4,7 @@ import re
 from http import HTTPStatus
 
 from countersign.client.admission_phrases import MISSING_PERMISSION
-from countersign.errors import LOGIN_FAILED, ApiError, CountersignError
+from countersign.errors import LOGIN_FAILED, ApiError, CountersignError, ForbiddenError
 from countersign.schema.resources import INSTALL_COMMAND
 
 _DENIED = re.compile(r"denied request: (.*)", re.DOTALL)
@@ -109,7 +109,7 @@ def lacks_permission(error: ApiError) -> bool:
     """Whether RBAC forbids it, or an admission policy that checks a permission."""
     text = str(error)
     is_missing = _FORBIDDEN.search(text) is not None or MISSING_PERMISSION in text
-    return error.code == HTTPStatus.FORBIDDEN and is_missing
+    return isinstance(error, ForbiddenError) and is_missing
 
 
 def _unauthorized(error: ApiError, server: str) -> UnreachableError:

@@ -16,7 +16,7 @@ from countersign.client.transport.gather import gather
 from countersign.client.transport.listing import METADATA_OF_ONE
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.operations.model.risk import Risk
 from countersign.schema.resources import API_VERSION, INCIDENT_PLURAL
 
@@ -73,9 +73,7 @@ async def _with_incident(reader: PermittedReader, requests: Sequence[ApprovalReq
     async def exists(path: ObjectPath) -> bool:
         try:
             incident = await reader.get(path, accept=METADATA_OF_ONE)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError:
             return False  # An invalid name must not break the pages of all approvers.
         return part(incident, "metadata").get("name") == path.name
 

@@ -17,7 +17,7 @@ from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import strings
-from countersign.errors import ApiError
+from countersign.errors import ApiError, ForbiddenError
 from countersign.schema.resources import (
     DEFAULT_NAMESPACE,
     GROUP,
@@ -102,9 +102,7 @@ async def read_permitted[Read](
     async def attempt(namespace: str | None) -> dict[str | None, Read]:
         try:
             return {namespace: await read(namespace)}
-        except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN:
-                raise
+        except ForbiddenError:
             return {}
 
     if everywhere := await attempt(None):

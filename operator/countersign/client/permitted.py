@@ -1,13 +1,12 @@
 """Reads what the user may read, and reports what that leaves out."""
 
 from collections.abc import AsyncIterator
-from http import HTTPStatus
 
 from countersign.client.api import Client
 from countersign.cluster.connection import Call, pages
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part, strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError, ForbiddenError
 from countersign.policy.approval_policy import POLICY_PLURAL, ParsedPolicy, parse_policies
 from countersign.policy.match import NamespaceLabels
 from countersign.schema.resources import API_VERSION
@@ -31,7 +30,7 @@ class PermittedReader:
             call = Call("GET", path.url, query=tuple(query.items()), accept=accept)
             return await self.client.connection.request(call)
         except ApiError as error:
-            if error.not_found:
+            if isinstance(error, AbsentError):
                 return {}
             self._note_forbidden(error, unseen)
             return None
@@ -44,12 +43,12 @@ class PermittedReader:
                 for each in listed(page, "items"):
                     yield each
         except ApiError as error:
-            if not error.not_found:
+            if not isinstance(error, AbsentError):
                 self._note_forbidden(error, unseen)
 
     def _note_forbidden(self, error: ApiError, unseen: str) -> None:
         """Record a missing permission, and raise any other error."""
-        if error.code != HTTPStatus.FORBIDDEN:
+        if not isinstance(error, ForbiddenError):
             raise error
         if unseen:
             self.unseen.append(f"You may not read {unseen}.")

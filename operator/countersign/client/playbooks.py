@@ -4,7 +4,6 @@ import re
 from collections.abc import Coroutine, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
-from http import HTTPStatus
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
@@ -16,7 +15,7 @@ from countersign.client.api import Client
 from countersign.client.errors import ClientError, NotFoundError
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import ApiError, ForbiddenError, RejectedError
 from countersign.incidents.links import incident_reference, locate_incident
 from countersign.incidents.status import incident_name
 from countersign.operations.model.operation import Operation
@@ -315,6 +314,6 @@ async def _read_or_explain[Found](call: Coroutine[Any, Any, Found] | None) -> Fo
     except ClientError:
         return "this version cannot read it"
     except ApiError as error:
-        if error.code == HTTPStatus.FORBIDDEN:
+        if isinstance(error, ForbiddenError):
             return "you may not read it"
         return "it cannot be read just now"

@@ -4,7 +4,6 @@ import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import WITHOUT_COMMANDS
@@ -16,7 +15,7 @@ from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import listed, strings
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.operations.model.plan import Plan
 from countersign.policy.approval_policy import POLICY_PLURAL, ParsedPolicy, parse_policies
 from countersign.policy.assessment import Assessment, PolicyContext, assess
@@ -201,9 +200,7 @@ async def _past(
     )
     try:
         return await _approved(reader.client, None, period, now, commands)
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    except ForbiddenError:
         reader.unseen.append(
             "You may not read requests in all namespaces, so cooldowns and rate limits are "
             "calculated from this namespace only."

@@ -16,10 +16,10 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import built_in
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, ApiError, RejectedError, StaleError
 from countersign.evidence.related_requests import related
 from countersign.evidence.setbacks import compare, values_of
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.schema.resources import API_VERSION, PLURAL
 lazy from countersign.client.proposals import denied_like
@@ -143,7 +143,7 @@ async def _check_target(client: Client, step: PlanStep) -> Targets:
     except (StaleError, RejectedError) as error:
         return Targets(change=str(error), fails=isinstance(error, RejectedError))
     except ApiError as error:
-        return Targets(deleted=error.not_found)
+        return Targets(deleted=isinstance(error, AbsentError))
     return Targets()
 
 

@@ -23,7 +23,8 @@ from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.model.change import HIDDEN, Change
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import NO_SAFEGUARDS
 from countersign.operations.model.shown_changes import names_config_map

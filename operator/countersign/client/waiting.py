@@ -18,7 +18,7 @@ from countersign.client.errors import NotFoundError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.client.transport.decoding import read
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, is_transient
+from countersign.errors import ApiError, ForbiddenError, is_transient
 from countersign.schema.resources import DECIDING
 from countersign.text.suggestions import suggested
 lazy from countersign.evidence.results.outcome import outcome_of
@@ -219,7 +219,7 @@ async def versions(
                         yield request
             latest = await client.request(request.key)
         except ApiError as error:
-            is_restarting = error.code == HTTPStatus.FORBIDDEN and not is_first
+            is_restarting = isinstance(error, ForbiddenError) and not is_first
             is_first = False
             if is_transient(error):
                 await asyncio.sleep(_RECONNECT_SECONDS)

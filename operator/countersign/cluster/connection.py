@@ -27,7 +27,7 @@ from urllib.parse import quote, urlencode
 from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount
 from countersign.cluster.objects import part
 from countersign.cluster.server_warnings import collect_warnings
-from countersign.errors import ApiError, ExpiredListError, is_transient
+from countersign.errors import ApiError, ExpiredListError, ForbiddenError, is_transient
 from countersign.schema.resources import REQUEST_EXTRA
 from countersign.timing.clock import ServerClock
 
@@ -184,7 +184,7 @@ class Connection(ABC):
                 message = f"service unavailable: the API server rejected the credentials ({error})"
                 code = HTTPStatus.SERVICE_UNAVAILABLE
                 raise ApiError(message, code=code, reason="ServiceUnavailable") from error
-            if error.code != HTTPStatus.FORBIDDEN:
+            if not isinstance(error, ForbiddenError):
                 raise
             if await self._is_starting():
                 message = f"service unavailable: the API server is not ready yet ({error})"
@@ -199,7 +199,7 @@ class Connection(ABC):
         but they allow discovery.
         """
         error = await self._error_of(_READY)
-        if error is not None and error.code == HTTPStatus.FORBIDDEN:
+        if error is not None and isinstance(error, ForbiddenError):
             if await self._error_of(_DISCOVERY) is not None:
                 return True
             error = await self._error_of(_READY)  # The first roles may have been loaded since.

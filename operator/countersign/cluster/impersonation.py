@@ -21,7 +21,7 @@ from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.logs import end_of_log
 from countersign.cluster.objects import allowed_operations
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError, NoAccountError, NotAllowedError
+from countersign.errors import AbsentError, ApiError, NoAccountError, NotAllowedError
 from countersign.text.untrusted import clip
 
 _MAX_WATCHES = 48
@@ -49,10 +49,8 @@ async def _read_account(connection: HttpsConnection, account: ServiceAccount) ->
     path = ObjectPath("v1", "serviceaccounts", account.namespace, account.name)
     try:
         live = await connection.request(Call("GET", path.url))
-    except ApiError as error:
-        if error.not_found:
-            raise NoAccountError(str(account)) from error
-        raise
+    except AbsentError as error:
+        raise NoAccountError(str(account)) from error
     if "deletionTimestamp" in live["metadata"]:
         raise NoAccountError(str(account))
     return live

@@ -10,6 +10,7 @@ and writes local times without a time zone.
 import asyncio
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from importlib.metadata import version
 
@@ -18,7 +19,7 @@ import structlog
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import part, strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError, ConflictError
 from countersign.schema.models import format_time
 from countersign.schema.resources import GROUP
 from countersign.timing.clock import Clock
@@ -107,7 +108,7 @@ class LeaderElector:
                     return
                 waiting(lease)
             except ApiError as error:
-                if not error.conflict:
+                if not isinstance(error, ConflictError):
                     log.warning("failed to acquire the lease; retrying", error=str(error))
             await asyncio.sleep(min(self._seconds / 5, _MAX_POLL_INTERVAL))
 
@@ -135,7 +136,7 @@ class LeaderElector:
                     await self._hold(self._lease)
             except (ApiError, TimeoutError) as error:
                 log.warning("lease could not be renewed", error=str(error) or "timed out")
-                conflict = isinstance(error, ApiError) and error.conflict
+                conflict = isinstance(error, ConflictError)
                 if conflict and not await self._is_still_held():
                     return False
             else:
@@ -167,11 +168,8 @@ class LeaderElector:
         return _holder(self._lease) == self._holder
 
     async def _read_or_create(self) -> JsonObject:
-        try:
+        with suppress(AbsentError):
             return await self._leases.read()
-        except ApiError as error:
-            if not error.not_found:
-                raise
         lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease"}
         return await self._leases.create({**lease, "metadata": {"name": self._name}, "spec": {}})
 

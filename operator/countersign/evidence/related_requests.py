@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.resources import KIND
 
 type Subjects = set[tuple[str, str]]

@@ -15,7 +15,7 @@ from countersign.api.step_states import Step
 from countersign.operations.model.change import REPLICAS, SCALED_REPLICAS, Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import MAX_CHANGES, MORE_CHANGES, NEW_OBJECT
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.setback import TEXT_LIMIT, Setback, SetbackReason
 from countersign.operations.model.target import Identity
 from countersign.operations.model.version_marks import is_version_field

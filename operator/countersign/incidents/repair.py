@@ -14,7 +14,7 @@ from countersign.api.incident import Incident, IncidentStatus
 from countersign.api.playbook import Playbook, PlaybookSpec
 from countersign.api.tasks import PLAYBOOK, TaskResult, TaskState, pending
 from countersign.api.timeline import translated
-from countersign.errors import ApiError
+from countersign.errors import ConflictError
 from countersign.incidents.backends import Backends
 from countersign.incidents.knowledge import (
     execution_record,
@@ -293,9 +293,7 @@ async def retry_conflicts(
     for _ in range(_MAX_CONFLICTS - 1):
         try:
             return await task(executed)
-        except ApiError as error:
-            if not error.conflict:
-                raise
+        except ConflictError:
             executed.clear()
     return await task(executed)
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
-from http import HTTPStatus
 from typing import Literal
 
 from pydantic import ValidationError
@@ -29,7 +28,7 @@ from countersign.cluster.admission import was_checked
 from countersign.cluster.connection import METADATA_ONLY, Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ForbiddenError
 from countersign.evidence.related_requests import Subjects, related, related_keys, subjects_of
 from countersign.evidence.results.outcome import status_patch
 from countersign.incidents.firing_label import FIRING, read_label
@@ -195,10 +194,8 @@ class IncidentRepository:
         path = ObjectPath("admissionregistration.k8s.io/v1", plural, None, name)
         try:
             return await self._connection.request(Call("GET", path.url))
-        except ApiError as error:
-            if error.not_found or error.code == HTTPStatus.FORBIDDEN:
-                return {}
-            raise
+        except AbsentError, ForbiddenError:
+            return {}
 
     async def _list[Readable: (ApprovalRequest, Incident, Playbook)](
         self, model: type[Readable], namespace: str | None, *query: tuple[str, str]
@@ -217,10 +214,8 @@ class IncidentRepository:
         path = _path(model, namespace, name)
         try:
             answer = await self._connection.request(Call("GET", path.url))
-        except ApiError as error:
-            if error.not_found:
-                return None
-            raise
+        except AbsentError:
+            return None
         return _parse(model, answer)
 
     async def _write[Writable: (ApprovalRequest, Incident, Playbook)](

@@ -11,7 +11,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.incident import Incident, IncidentResponse
 from countersign.api.playbook import PlaybookState
 from countersign.cluster.interface import Api, ObjectPath, ServiceAccount
-from countersign.errors import ApiError, NoAccountError, is_transient
+from countersign.errors import ApiError, NoAccountError, RefusedError
 from countersign.incidents.backends import Backends
 from countersign.incidents.matching import describe, responses
 from countersign.incidents.trust import per_object
@@ -62,9 +62,7 @@ class Responder:
                 return await self._propose(incident, api)
         except NoAccountError:
             return None
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             return _nothing(f"No playbook was proposed: {error}.")
 
     async def _propose(self, incident: Incident, api: Api) -> IncidentResponse:

@@ -4,6 +4,7 @@
 """
 
 from collections.abc import Awaitable
+from contextlib import suppress
 from functools import partial
 
 import structlog
@@ -16,7 +17,7 @@ from countersign.api.incident import (
     IncidentResponse,
     IncidentStatus,
 )
-from countersign.errors import ApiError, StoreError
+from countersign.errors import AbsentError, ApiError, ConflictError, StoreError
 from countersign.incidents.anomalies import anomaly_key
 from countersign.incidents.backends import Backends
 from countersign.incidents.knowledge import incident_entry
@@ -133,11 +134,8 @@ class IncidentService:
         extracted = playbook_by_hand(incident, self._clock.now())
         if extracted is None:
             return
-        try:
+        with suppress(ConflictError):  # It exists from an earlier, identical repair.
             await self._incident_repository.create_playbook(incident.metadata.namespace, *extracted)
-        except ApiError as error:
-            if not error.conflict:  # It exists from an earlier, identical repair.
-                raise
 
     async def _approve_playbook(self, incident: Incident) -> None:
         """Approve the playbook of the repair, unless the request or the playbook was deleted."""
@@ -167,8 +165,5 @@ class IncidentService:
 
 async def _unless_changed(write: Awaitable[Incident]) -> None:
     """Ignore that the incident was changed or deleted meanwhile. A watch event follows that."""
-    try:
+    with suppress(ConflictError, AbsentError):
         await write
-    except ApiError as error:
-        if not (error.conflict or error.not_found):
-            raise

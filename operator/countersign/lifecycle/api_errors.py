@@ -7,7 +7,14 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.phase import Phase
 from countersign.cluster.interface import ServiceAccount
 from countersign.cluster.objects import ALLOWED_OPERATIONS
-from countersign.errors import ApiError, NoAccountError, NotAllowedError, RejectedError
+from countersign.errors import (
+    AbsentError,
+    ApiError,
+    ForbiddenError,
+    NoAccountError,
+    NotAllowedError,
+    RejectedError,
+)
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.roles import EXECUTOR
 from countersign.schema.resources import REQUEST_EXTRA
@@ -37,10 +44,10 @@ def explanation(
         return error.reason, str(error)
     if isinstance(error, NoAccountError | NotAllowedError):
         return "Forbidden", _explain_account(request, error)
-    if error.not_found:
+    if isinstance(error, AbsentError):
         what = operation.one.described
         return "TargetNotFound", f"{what} was not found. Check the kind, name and namespace."
-    if error.code == HTTPStatus.FORBIDDEN and _is_missing_permission(error, account):
+    if isinstance(error, ForbiddenError) and _is_missing_permission(error, account):
         return "Forbidden", _explain_missing_permission(request, operation, error)
     if str(error).startswith(_UNKNOWN_FIELD):
         return "Invalid", _explain_unknown(operation, error)

@@ -19,7 +19,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import phase_of
 from countersign.api.phase import MOVING, Phase
-from countersign.api.readiness import needs_readiness
+from countersign.api.upgrade import needs_readiness
 from countersign.api.url_progress import ROUND_SIZE
 from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, is_transient
@@ -29,8 +29,8 @@ from countersign.lifecycle.approval.other_requests import OtherRequests
 from countersign.lifecycle.approval.stage import RETRY_AFTER, ApprovalStage
 from countersign.lifecycle.approval.transitions import Transition, event_draft
 from countersign.lifecycle.execution import status as execution_status
-from countersign.lifecycle.execution.context import CheckSources
-from countersign.lifecycle.execution.engine import Engine, interruption
+from countersign.lifecycle.execution.context import CheckSources, interruption
+from countersign.lifecycle.execution.engine import Engine
 from countersign.lifecycle.execution.journal import awaits_first_record
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.followups.tasks import with_tasks

@@ -1,6 +1,7 @@
 """Reads requests, and writes statuses and Events, as the operator's own service account."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from countersign.api.approval_request import ApprovalRequest
@@ -9,7 +10,7 @@ from countersign.api.events import EventDraft, HasMetadata, event_object
 from countersign.api.status_updates import original_mark, precondition, read_as
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
-from countersign.errors import ApiError
+from countersign.errors import ConflictError
 from countersign.evidence.results.outcome import status_patch
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.policy.approval_policy import POLICY_PLURAL
@@ -41,11 +42,8 @@ class KubernetesStatusWriter:
         """Post an Event about a request, unless one with the same name already exists."""
         body = event_object(request, event_draft, now=self._clock.now(), instance=self._instance)
         path = ObjectPath("events.k8s.io/v1", "events", request.metadata.namespace, "")
-        try:
+        with suppress(ConflictError):
             await self._connection.request(Call("POST", path.url, body))
-        except ApiError as error:
-            if not error.conflict:
-                raise
 
     async def save_status(
         self, request: ApprovalRequest, status: ApprovalRequestStatus

@@ -11,8 +11,8 @@ from pydantic import Field
 from countersign.client import playbooks
 from countersign.client.knowledge import knowledge_store
 from countersign.client.records.text_search import contains
-from countersign.mcp import answers
-from countersign.mcp.answers import Experience, IncidentAnswer, PlaybookAnswer
+from countersign.mcp import knowledge_answers
+from countersign.mcp.knowledge_answers import Experience, IncidentAnswer, PlaybookAnswer
 from countersign.mcp.server import LIMIT, Namespace, Text, Tools
 from countersign.schema.models import Model
 from countersign.stores.search import Query
@@ -39,7 +39,7 @@ class KnowledgeTools(Tools):
             knowledge_store(lambda: nullcontext(client)) as store,
         ):
             found = await store.search(Query(text, limit=_ENTRIES))
-        return [answers.experience(each) for each in found]
+        return [knowledge_answers.experience(each) for each in found]
 
     async def list_incidents(
         self, context: Context, namespace: Namespace = "", text: Text = ""
@@ -47,7 +47,7 @@ class KnowledgeTools(Tools):
         """List the open incidents, the newest first."""
         async with self.client(context) as client:
             found = await client.open_incidents(namespace or client.namespace)
-        return [answers.incident(each) for each in _containing(text, found)]
+        return [knowledge_answers.incident(each) for each in _containing(text, found)]
 
     async def list_playbooks(
         self,
@@ -65,7 +65,7 @@ class KnowledgeTools(Tools):
             if incident:
                 about = await client.incident(where, incident.lower())
                 found = [each for each in found if playbooks.fits(each, about)]
-        return [answers.playbook(each) for each in _containing(text, found)]
+        return [knowledge_answers.playbook(each) for each in _containing(text, found)]
 
 
 def _containing[M: Model](text: str, found: Iterable[M]) -> Iterable[M]:

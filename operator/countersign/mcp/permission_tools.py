@@ -8,7 +8,7 @@ from countersign.client.permitted import PermittedReader
 from countersign.client.policies import policies_in
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import allowed_operations
-from countersign.mcp.answers import Answer
+from countersign.mcp.answer import Answer
 from countersign.mcp.server import Namespace, Tools
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.roles import EXECUTOR

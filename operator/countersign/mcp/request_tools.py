@@ -26,8 +26,8 @@ from countersign.client.targets import job_logs, origins
 from countersign.client.transport.decoding import is_listed_command, read, read_or_none
 from countersign.cluster.interface import JsonObject
 from countersign.mcp import answers
-from countersign.mcp.answers import Explained, ListedRequest, RequestAnswer
 from countersign.mcp.page import Page, as_answer, as_request
+from countersign.mcp.request_schemas import Explained, ListedRequest, RequestAnswer
 from countersign.mcp.server import LIMIT, ClientOf, Namespace, Text, Tools
 from countersign.text.untrusted import one_line
 

@@ -22,7 +22,7 @@ from countersign.incidents.status import incident_name, is_automatic
 from countersign.notifications.request_updates import News, NewsKind, named_news
 from countersign.notifications.summary import RequestSummary
 from countersign.operations.model.change import HIDDEN
-from countersign.operations.model.plan import MeasuredRadius
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.objects.secrets import without_secrets
 from countersign.parsing.request_secrets import public_request
 from countersign.schema.models import Model, Time
@@ -290,7 +290,7 @@ def _status(request: ApprovalRequest, step: NotificationStep) -> NotificationSta
         return NotificationStatus.SUCCESS
     if request.phase is not Phase.FAILED:
         return None
-    if not request.is_single_action and request.progress is not None:
+    if request.reports_each_step and request.progress is not None:
         return NotificationStatus.FAILED  # Steps have run, whatever the error is.
     blocked = _failed_plan_reason(request) in _BLOCKED or "not found" in _error(request).lower()
     return NotificationStatus.DRY_RUN_BLOCKED if blocked else NotificationStatus.FAILED

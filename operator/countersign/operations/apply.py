@@ -16,7 +16,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import has_condition, listed, part
-from countersign.errors import ApiError, RejectedError, is_denial
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError, is_denial
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
     RECORD_RISK,
@@ -350,7 +350,9 @@ class Apply(DryRunOperation):
                 f"The manifest is not valid for {where}: {what}. Correct it and try again.",
             )
         # Another object is missing, such as its namespace. It is no error if the target is.
-        if error.not_found or (text.endswith('" not found') and not is_denial(error)):
+        if isinstance(error, AbsentError) or (
+            text.endswith('" not found') and not is_denial(error)
+        ):
             # For a missing role, the API server names the resource of the binding.
             text = re.sub(r"^(cluster)?rolebindings\S+", "role", text)
             message = (
@@ -450,7 +452,7 @@ def _taken_from_controllers(live: JsonObject, after: JsonObject) -> list[tuple[s
 
 
 def _is_field_conflict(error: ApiError) -> bool:
-    return error.conflict and str(error).startswith(_CONFLICT)
+    return isinstance(error, ConflictError) and str(error).startswith(_CONFLICT)
 
 
 def _manifest(operation: Apply) -> JsonObject:

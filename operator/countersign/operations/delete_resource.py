@@ -28,7 +28,7 @@ from countersign.operations.model.change import DELETED_OBJECT, ORPHANED, Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
 from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS

@@ -8,7 +8,6 @@ approval covers the kinds of pods that are evicted, not individual pods.
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from http import HTTPStatus
 from typing import Annotated, Any
 
 from pydantic import Field
@@ -16,7 +15,7 @@ from pydantic import Field
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import escape_field_value, part
 from countersign.cluster.pods import Pod, list_pods
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, ForbiddenError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.eviction import dry_run_evictions, evict_all
 from countersign.operations.bases.patch_operation import PatchOperation
@@ -177,17 +176,13 @@ class DrainNode(PatchOperation):
             planned.check_same_object(live)
         except StaleError as error:
             return Progress("degraded", str(error))
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return self.gone(planned)
         if not _is_cordoned(live):
             return Progress("degraded", _UNCORDONED)
         try:
             return await self._evict_pods(api)
-        except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN:
-                raise
+        except ForbiddenError as error:
             return Progress("degraded", clip(str(error)))
 
     def progress(self, planned: PlannedChange, live: JsonObject) -> Progress:
@@ -250,7 +245,7 @@ class DrainNode(PatchOperation):
         return phrases.unless_zero(Phrase("Evicts {count} pod.", "Evicts {count} pods."), pods)
 
     def in_words(self, change: Change) -> bool:
-        return change.field == "pods"
+        return change.path == ("pods",)
 
     def undo_limit(self, planned: PlannedChange) -> Phrase | None:
         evicts = any(map(self.in_words, planned.changes))

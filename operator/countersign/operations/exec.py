@@ -14,7 +14,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.kinds import resource_name
 from countersign.cluster.objects import listed, part, strings
 from countersign.cluster.pods import containers_of
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, RejectedError, StaleError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
 from countersign.operations.model.affected_pods import AffectedPods
@@ -142,9 +142,7 @@ class Exec(Operation):
         command = self.parameters.command
         try:
             finished = await api.run(path, container, command, printed=context.printed)
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError as error:
             raise RejectedError(
                 "TargetNotFound",
                 f"{planned.described} no longer exists ({error}), so the command did not run. If "
@@ -184,10 +182,8 @@ async def _check_unchanged(
     where = planned.described
     try:
         live = await api.get(path)
-    except ApiError as error:
-        if error.not_found:
-            raise StaleError(f"{where} was deleted after the plan was made.") from error
-        raise
+    except AbsentError as error:
+        raise StaleError(f"{where} was deleted after the plan was made.") from error
     planned.check_same_object(live)
     with planned.stale_if_rejected():
         container = _container(operation, live)

@@ -211,12 +211,9 @@ class _MetadataOperation(PatchOperation):
     def _shown(self, key: str, old: str | None) -> str | None:
         """Return an old value as far as the readers of a request may see it."""
         text = _unless_secret(key, old)
-        is_annotation = text is not None and self.entries == "annotations"
-        return (
-            shown_annotation(FieldPath(("metadata", self.entries, key)), text or "")
-            if is_annotation
-            else text
-        )
+        if text is None or self.entries != "annotations":
+            return text
+        return shown_annotation(FieldPath(("metadata", self.entries, key)), text)
 
     def _entries(self, live: JsonObject) -> dict[str, str]:
         return dict(part(live, "metadata", self.entries))

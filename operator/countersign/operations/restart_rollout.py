@@ -11,6 +11,7 @@ from countersign.operations.model.change import APPROVAL_TIME, Change
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import register
 from countersign.operations.model.roles import RESTART_AND_SCALE
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.schema.models import format_time
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
@@ -24,7 +25,7 @@ class RestartRollout(PatchOperation):
     is_restart = True
     is_supporting = True
     leaves_a_change = False
-    kinds = ("Deployment", "StatefulSet", "DaemonSet")
+    kinds = ROLLED_OUT
     command = Command(
         "rollout restart",
         all="by default",

@@ -24,10 +24,11 @@ from countersign.operations.model.images import short_image
 from countersign.operations.model.operation import Draft, Operation, register
 from countersign.operations.model.outcome import Outcome, StepContext
 from countersign.operations.model.parameters import Flag, Parameters
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.roles import ROLLOUTS
 from countersign.operations.model.template_version import DEPLOYMENT_REVISION, is_unobserved
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import is_time
 from countersign.operations.objects.gitops import TRACKING_ID
@@ -69,7 +70,7 @@ class RollbackRollout(PatchOperation):
         default_factory=RollbackRolloutParameters, alias="rollbackRollout"
     )
     headline = Phrase("Roll back {name}")
-    kinds = ("Deployment", "StatefulSet", "DaemonSet")
+    kinds = ROLLED_OUT
     command = Command(
         "rollout undo",
         sentences={

@@ -8,7 +8,14 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import listed, part, strings
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, StaleError
+from countersign.errors import (
+    OUTCOME_UNKNOWN,
+    AbsentError,
+    ApiError,
+    ConflictError,
+    RejectedError,
+    StaleError,
+)
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import DRY_RUN
 from countersign.operations.bases.stamp import STAMP, is_stamped, path_of, reference
@@ -18,7 +25,7 @@ from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
 from countersign.operations.model.parameters import NAME_PATTERN, Parameters
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason, Risk
 from countersign.operations.model.roles import Role
@@ -160,9 +167,7 @@ class RunJob(Operation):
         is_late = context.age > timedelta(seconds=LATE)
         try:
             job = await _create(api, self, planned, path, context, dry_run=is_late)
-        except (StaleError, ApiError) as error:
-            if isinstance(error, ApiError) and not (error.not_found or error.conflict):
-                raise
+        except (StaleError, AbsentError, ConflictError) as error:
             found = await _own_job(api, path, name, context)
             if found is not None:
                 return _outcome(path, found, earlier=True)
@@ -192,10 +197,8 @@ class RunJob(Operation):
         job = _jobs(path, job_name(self, context))
         try:
             live = await api.get(job)
-        except ApiError as error:
-            if error.not_found:
-                return _DELETED
-            raise
+        except AbsentError:
+            return _DELETED
         if outcome.live is not None and live["metadata"]["uid"] != outcome.live["metadata"]["uid"]:
             return _DELETED
         return self.progress(planned, live)
@@ -248,10 +251,8 @@ async def _own_job(
     """Return the Job of this name, if this request has created it."""
     try:
         live = await api.get(_jobs(path, name))
-    except ApiError as error:
-        if error.not_found:
-            return None
-        raise
+    except AbsentError:
+        return None
     return live if is_stamped(live, context) else None
 
 

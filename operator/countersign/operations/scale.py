@@ -16,7 +16,7 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import number, part
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.patch_operation import TRIES, PatchOperation
 from countersign.operations.bases.pod_template import reject_owned_replica_set
@@ -218,9 +218,8 @@ async def _scale_custom(
             return Outcome(changed=False)
         try:
             await _set_replicas(api, path, live, replicas)
-        except ApiError as error:
-            if not error.conflict:
-                raise
+        except ConflictError:
+            pass
         else:
             return Outcome(changed=True)
     raise ApiError(f"{planned.described} keeps changing", code=409)
@@ -231,9 +230,7 @@ async def _trace_custom(api: Api, planned: PlannedChange) -> Trace:
     path = await path_of(api, planned.target)
     try:
         live, now = await _read(api, path)
-    except ApiError as error:
-        if not error.not_found:
-            raise
+    except AbsentError:
         return Trace.GONE
     if live["metadata"]["uid"] != planned.target.uid:
         return Trace.GONE

@@ -18,6 +18,7 @@ from countersign.errors import RejectedError
 from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.operations.objects.json_path import is_status_path
 from countersign.parsing import bare_action, commands, parse, shell
 from countersign.parsing.arguments import Arguments, reject_other_flags
@@ -47,7 +48,6 @@ _WAIT_FLAGS = frozenset({"namespace", "selector", "all"})
 _KUBECTL_WAIT_SECONDS = 30
 _ROLLOUT_SECONDS = 300
 """kubectl would wait forever."""
-_ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 _JSON_PATH = re.compile(r"jsonpath=(?:\{\.?([^{}]++)\}|\.?([^{}=]++))(?:=([^=\n]++))?")
 _GET_FLAGS = frozenset(
     {"label-columns", "namespace", "no-headers", "show-kind", "show-labels", "sort-by", "watch"}
@@ -275,9 +275,9 @@ def _for_value(wanted: str, targets: tuple[Target, ...], seconds: int) -> Wait:
 
 def rollout_status(arguments: Arguments) -> Wait:
     reject_other_flags(arguments, {"watch", *_WAIT_FLAGS})
-    select_all(arguments, arguments.positionals, by_default=_ROLLED_OUT)
+    select_all(arguments, arguments.positionals, by_default=ROLLED_OUT)
     targets = _targets(arguments)
-    if any(target.group_kind not in _ROLLED_OUT for target in targets):
+    if any(target.group_kind not in ROLLED_OUT for target in targets):
         raise ParseError(
             "rollout status works only on a Deployment, StatefulSet or DaemonSet. For other "
             "kinds, add a step with kubectl wait.",

@@ -14,7 +14,8 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import MAX_BLOCKS, MAX_POLICY_GROUPS, Block
 from countersign.api.signature import CheckResult, Signature
 from countersign.api.status import Approval, ApprovalMode, MissingSignatures, PolicyReference
-from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.approval_policy import ParsedPolicy, built_in_policy, earliest

@@ -12,7 +12,8 @@ from itertools import chain
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.signature import Signature
 from countersign.api.status import Approval, ApprovalMode, OwnApproval
-from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.reverse.outlook import steps_without_rollback
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.facts import RequestFacts

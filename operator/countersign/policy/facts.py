@@ -15,7 +15,8 @@ from countersign.api.url_progress import UrlProgress
 from countersign.errors import OUTCOME_UNKNOWN
 from countersign.operations.model.change import digest_of
 from countersign.operations.model.checks import Page
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import FUTURE_UID
 

@@ -14,15 +14,15 @@ from countersign.operations.model.change import Change, sets
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.images import may_choose_repository
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.template_version import TEMPLATE_GENERATION
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED, unquoted
 from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
 from countersign.policy.requirements.own_fields import MAX_ENTRIES, OwnFields
 from countersign.text.untrusted import clip
 
-_WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 _FIELD_LIMIT = 256
 _GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{4,10}")
 """A name that ends with a hash. Kustomize writes its hashes with these characters only."""
@@ -66,27 +66,27 @@ class Covered:
 
 COVERED = (
     Covered(
-        _WORKLOADS,
+        ROLLED_OUT,
         "a restart",
         ("spec.template.metadata.annotations.*",),
         lambda change: change.path[-1] == "kubectl.kubernetes.io/restartedAt",
         near_node=True,
     ),
-    Covered(_WORKLOADS, "replicas", ("spec.replicas",), near_node=True),
+    Covered(ROLLED_OUT, "replicas", ("spec.replicas",), near_node=True),
     Covered(
-        _WORKLOADS,
+        ROLLED_OUT,
         "CPU, memory and ephemeral storage",
         (f"{_CONTAINER}.resources.limits|requests.cpu|memory|ephemeral-storage",),
         near_node=True,
     ),
-    Covered(_WORKLOADS, "the tag or digest of an image", (f"{_CONTAINER}.image",)),
+    Covered(ROLLED_OUT, "the tag or digest of an image", (f"{_CONTAINER}.image",)),
     Covered(
-        _WORKLOADS,
+        ROLLED_OUT,
         "variables with literal values",
         (f"{_CONTAINER}.env.*.name|value", f"{_CONTAINER}.env.order"),
     ),
     Covered(
-        _WORKLOADS,
+        ROLLED_OUT,
         "references to ConfigMaps",
         (
             _SOURCE_OF_VARIABLE,
@@ -97,15 +97,15 @@ COVERED = (
         ),
         _is_about_a_config_map,
     ),
-    Covered(_WORKLOADS, "command and arguments", (f"{_CONTAINER}.command|args",)),
+    Covered(ROLLED_OUT, "command and arguments", (f"{_CONTAINER}.command|args",)),
     Covered(
-        _WORKLOADS,
+        ROLLED_OUT,
         "probes without a `host`",
         (f"{_CONTAINER}.livenessProbe|readinessProbe|startupProbe.**",),
         lambda change: change.path[-1] != "host",
     ),
     Covered(
-        _WORKLOADS,
+        ROLLED_OUT,
         "the labels and annotations `app.kubernetes.io/version`, `helm.sh/chart`, `checksum/*` and "
         "`kubernetes.io/change-cause`",
         ("metadata.labels|annotations.*", "spec.template.metadata.labels|annotations.*"),
@@ -241,7 +241,7 @@ def _against_entry(step: PlanStep, change: Change) -> Iterator[str]:
 
 def _against_new_code(step: PlanStep) -> Iterator[str]:
     """Yield an objection if a step that chooses what pods run may reach their node with it."""
-    has_pods = step.target.kind in (*_WORKLOADS, "ConfigMap")
+    has_pods = step.target.kind in (*ROLLED_OUT, "ConfigMap")
     if step.reaches_node:
         yield "it can change what runs in pods that have access to their node"
     elif step.reaches_node is None and has_pods:
@@ -256,7 +256,7 @@ def _is_bookkeeping(step: PlanStep, change: Change) -> bool:
     if keys == ("metadata", "annotations", TEMPLATE_GENERATION):
         return step.changes_template
     if keys[:-1] == ("metadata", "annotations") and keys[-1] in AUTOPILOT_RECORDS:
-        return step.target.kind in (*_WORKLOADS, "CronJob")  # A pod can read its own annotations.
+        return step.target.kind in (*ROLLED_OUT, "CronJob")  # A pod can read its own annotations.
     return change.before == EMPTIED and change.after in ("{}", "[]")
 
 

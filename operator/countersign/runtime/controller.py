@@ -6,7 +6,7 @@ every transition except one: it leaves an approved request to Kopf's daemon, whi
 """
 
 from collections.abc import Iterable, Mapping
-from contextlib import AbstractAsyncContextManager, nullcontext
+from contextlib import AbstractAsyncContextManager, nullcontext, suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -20,9 +20,9 @@ from countersign.api.conditions import ConditionType
 from countersign.api.events import EventDraft
 from countersign.api.metadata import Metadata
 from countersign.api.phase import MOVING, Phase
-from countersign.errors import ApiError, is_transient
+from countersign.errors import AbsentError, ApiError, ConflictError, RefusedError, is_transient
 from countersign.lifecycle.approval.policy_cache import PolicyCache
-from countersign.lifecycle.execution.engine import interruption
+from countersign.lifecycle.execution.context import interruption
 from countersign.lifecycle.followups.outbox import Outbox
 from countersign.lifecycle.reconciler import Reconciler
 from countersign.lifecycle.status_writer import KubernetesStatusWriter
@@ -157,7 +157,7 @@ class RequestController:
                     request = await self._parse(latest)
                     return await self._reconcile(entry, request) if request else None
         except ApiError as error:
-            if error.conflict or error.not_found:
+            if isinstance(error, ConflictError | AbsentError):
                 return self._sweep  # An event with the newer version will come before that.
             log.warning("reconciliation failed; retrying", request=entry.key, error=str(error))
             return _RETRY_SECONDS if is_transient(error) else self._sweep
@@ -223,11 +223,8 @@ class RequestController:
         """Read a request that is due, but of which no new version has come."""
         live: Mapping[str, Any] = {}
         async with self._reads.of(entry.namespace):
-            try:
+            with suppress(AbsentError):
                 live = await self._status_writer.read(entry.namespace, entry.name)
-            except ApiError as error:
-                if not error.not_found:
-                    raise
         if not live or live["metadata"]["uid"] != entry.uid:
             entry.removed = {}
         elif (live.get("status") or {}).get("completedOn"):
@@ -263,9 +260,7 @@ class RequestController:
         """The complete request; None if it was deleted."""
         try:
             return await self._status_writer.completed(last)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             log.warning("failed to look up a removed request", error=str(error))
             return None  # Doing its follow-up tasks twice does no harm.
 

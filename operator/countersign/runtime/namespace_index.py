@@ -14,7 +14,7 @@ from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import part
 from countersign.cluster.reflector import Reflector
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError
 from countersign.schema.resources import (
     API_VERSION,
     INDEX_CLUSTER_KEY,
@@ -82,9 +82,7 @@ class NamespaceIndex:
     async def _read(self) -> JsonObject | None:
         try:
             return await self._connection.request(Call("GET", self._path.url))
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return None
 
     async def _write(self, live: JsonObject | None, data: JsonObject) -> None:

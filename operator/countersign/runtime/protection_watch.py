@@ -10,7 +10,7 @@ import structlog
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount
 from countersign.cluster.reflector import Reflector
-from countersign.errors import ApiError, is_transient
+from countersign.errors import ApiError, ConflictError, is_transient
 from countersign.notifications.events import protection_event
 from countersign.notifications.notifier import Notifier
 from countersign.notifications.protection import ProtectionState, weakening
@@ -128,7 +128,9 @@ class ProtectionWatch:
         try:
             await _patiently(partial(self._connection.request, call))
         except ApiError as error:
-            if not error.conflict:  # A conflict means that an earlier attempt succeeded.
+            if not isinstance(
+                error, ConflictError
+            ):  # A conflict means that an earlier attempt succeeded.
                 log.warning("event could not be posted", namespace=namespace, error=str(error))
 
 

@@ -10,7 +10,7 @@ from pydantic import TypeAdapter
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath, PatchType
 from countersign.cluster.objects import strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError
 from countersign.notifications.protection import ProtectionState
 
 _NAME, _KEY = "countersign-seen-protection", "namespaces.json"
@@ -29,9 +29,7 @@ class SeenProtection:
         """Raises ``ApiError``, and ``ValueError`` if the ConfigMap is damaged."""
         try:
             live = await self._connection.request(Call("GET", self._path.url))
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return {}
         states = _STATES.validate_json(strings(live, "data").get(_KEY, "[]"))
         self._stored = {state.uid: state for state in states}

@@ -10,6 +10,7 @@ import asyncio
 import time
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from http import HTTPStatus
@@ -23,7 +24,7 @@ from countersign.client.api import Client
 from countersign.cluster.callers import Callers
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath, PatchType, ServiceAccount
-from countersign.errors import ApiError, is_transient
+from countersign.errors import ApiError, ConflictError, is_transient
 from countersign.incidents.firing_label import FIRING, label_at, read_label
 from countersign.schema.resources import API_VERSION, INCIDENT_KIND, INCIDENT_PLURAL
 from countersign.server.alerts import LabelNames, Report, public, read_message
@@ -115,11 +116,8 @@ class AlertReceiver:
     async def _report(self, connection: Connection, report: Report) -> None:
         """Report, and start over after a conflict: the operator reacts to every change."""
         for _ in range(_MAX_CONFLICTS - 1):
-            try:
+            with suppress(ConflictError):
                 return await self._report_once(connection, report)
-            except ApiError as error:
-                if not error.conflict:
-                    raise
         return await self._report_once(connection, report)
 
     async def _report_once(self, connection: Connection, report: Report) -> None:
@@ -155,11 +153,8 @@ class AlertReceiver:
             "metadata": {"name": report.new_name, "labels": {FIRING: label_at(now)}},
             "spec": report.new_incident(self._names, updated((), report.firing)).to_json(),
         }
-        try:
+        with suppress(ConflictError):
             await connection.request(Call("POST", url, body))
-        except ApiError as error:
-            if not error.conflict:
-                raise
 
 
 async def _update(connection: Connection, known: FiringIncident, alerts: list[Signal]) -> None:

@@ -6,7 +6,8 @@ from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import all_affected
 from countersign.operations.model.change import touches
-from countersign.operations.model.plan import MAX_NAMES, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES
 from countersign.operations.model.workloads import Endpoints
 from countersign.schema.object_key import ObjectKey
 from countersign.view.title import some

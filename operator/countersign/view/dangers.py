@@ -7,8 +7,11 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import words_of
 from countersign.operations.model.field_path import Keys
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.phrases import unless_zero
-from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.secrets import contains_secret
 from countersign.schema.object_key import ObjectKey
 from countersign.text.quoting import command_on_one_line

@@ -11,7 +11,8 @@ from countersign.i18n.phrase import Phrase
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import sets
 from countersign.operations.model.phrases import REPLACES, unless_zero
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.object_key import ObjectKey
 from countersign.view.affected import indirect_effects
 from countersign.view.changes.rows import leaves_its_pods

@@ -9,7 +9,8 @@ from countersign.api.duration import format_duration
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.affected_workloads import judged_workloads, untouched_workloads
-from countersign.operations.model.plan import MeasuredRadius, Plan
+from countersign.operations.model.measured_radius import MeasuredRadius
+from countersign.operations.model.plan import Plan
 from countersign.operations.model.workloads import MOUNT_DELAY
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.schema.notices import MERGE_UNSEEN, URL_FAILING, VERIFIED_TOGETHER, Notice
@@ -90,7 +91,7 @@ def view_of(
         net_change=net,
         steps=steps,
         shown_steps=tuple(step.folded for step in _steps_to_show(request, plan, steps, net)),
-        reported_steps=() if request.is_single_action else steps,
+        reported_steps=steps if request.reports_each_step else (),
         warnings=(*bad_news, *map(language.word, _data_loss(plan, language)), *warnings),
         setback=on_top,
         notices=notices,

@@ -16,7 +16,8 @@ from countersign.operations.impact.affected_workloads import (
 )
 from countersign.operations.impact.controlled_objects import only_reports_failure
 from countersign.operations.model.no_rollback import Obstacle
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.safeguards import OBSERVE_SECONDS
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.schema.notices import with_period

@@ -92,7 +92,7 @@ def _status_in(request: ApprovalRequest, step: Step, language: Language) -> Step
         replace(step, applied=None) if is_unknown else step,
         language,
         has_failed=progress is not None and progress.failure is not None,
-        has_own_verdict=len(request.steps) == 1 or not request.is_single_action,
+        has_own_verdict=len(request.steps) == 1 or request.reports_each_step,
     )
     if status and is_unknown and (code := _exit_code(request, step)):
         # It certainly ran, which "unknown whether applied" would seem to doubt.
@@ -132,7 +132,7 @@ def reported_steps(request: ApprovalRequest, language: Language = ENGLISH) -> li
         ReportedStep(
             step.number, step_title(step.planned, language), _status_in(request, step, language)
         )
-        for step in (() if request.is_single_action else request.steps)
+        for step in (request.steps if request.reports_each_step else ())
     ]
 
 

@@ -10,7 +10,8 @@ from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import Plan, PlanStep, are_written_together
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.parsing.render import action_title
 from countersign.view.changes.causes import Role, changes_setting, role_of
 from countersign.view.changes.fields import short_value, tag_of
@@ -212,19 +213,12 @@ def _leading(plan: Plan) -> list[PlanStep]:
 
 
 def _has_two_in_order(plan: Plan, steps: Sequence[PlanStep]) -> bool:
-    if not plan.is_ordered or len(steps) != _BOTH or _are_one_file(plan, steps):
+    if not plan.is_ordered or len(steps) != _BOTH or plan.are_one_file(steps):
         return False
     first, second = (role_of(step, plan) for step in steps)
     # A restart before its cause stays in the title, because that order is probably a mistake.
     hides_cause = first is Role.JOB or Role.HOOK in (first, second)
     return not hides_cause or len(_leading(plan)) == _BOTH
-
-
-def _are_one_file(plan: Plan, steps: Sequence[PlanStep]) -> bool:
-    """Whether these steps apply objects, none of which waits for another."""
-    indexes = [index for index, step in enumerate(plan.steps) if any(step is s for s in steps)]
-    are_objects = all(step.operation.manifest for step in steps)
-    return are_objects and (not plan.is_ordered or are_written_together(plan.steps, *indexes))
 
 
 def _main_updates(steps: Sequence[PlanStep]) -> list[PlanStep]:
@@ -264,7 +258,7 @@ def _release_title(plan: Plan, updates: Sequence[PlanStep], language: Language) 
     if other is not None:
         both = Phrase("{first} and {second}")
         texts = [language.word(text), step_title(other, language)]
-        if not _are_one_file(plan, [updates[0], other]):
+        if not plan.are_one_file([updates[0], other]):
             both = Phrase("{first}, then {second}")
             texts = texts[::-1] if steps.index(other) < steps.index(updates[0]) else texts
         text = both.of(first=texts[0], second=_lowered(texts[1]))
@@ -297,7 +291,7 @@ def _plan_title(plan: Plan, language: Language) -> str:
         names = some([step.target.name for step in steps], language, _NAMED)
         return language.word(first.operation.title(first.planned).of(name=names))
     count = len(steps) - len(titled)
-    is_file = _are_one_file(plan, steps)
+    is_file = plan.are_one_file(steps)
     text = step_title(first, language)
     if count and not (is_file or changes_setting(first)):
         text = language.word(_own_title(first))

@@ -7,7 +7,7 @@ from countersign.api.approval_request_spec import LeftOutLines
 from countersign.api.duration import format_duration
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.wait import Wait
 from countersign.view.model import Section
 

@@ -6,7 +6,7 @@ import pytest
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.operations.model.change import MAX_PLAN_BYTES
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from devcluster import Cluster
 from tests.support.cluster.admission import (
     ACTION,
@@ -194,3 +194,11 @@ def test_the_largest_plan_is_compared_in_full_within_the_cost_limit(proposed: Re
     last = {**steps[-1], "allChanges": [*changes[:-1], {"field": "other"}]}
     answer = proposed.set_status(plan={"steps": [*steps[:-1], last]})
     assert "status.plan cannot be changed" in invalid(answer)
+
+
+@pytest.mark.core
+def test_the_message_changes_only_together_with_the_outcome(proposed: Request) -> None:
+    applied = {"health": "Healthy", "change": "Applied"}
+    accepted(proposed.set_status(**OUTCOME, outcome=applied))
+    assert "status.message cannot" in invalid(proposed.set_status(message="No.", outcome=applied))
+    accepted(proposed.set_status(message="Undone.", outcome={"change": "Undone"}))

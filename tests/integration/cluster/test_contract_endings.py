@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError
 from tests.support.harnesses.contract import (
     ApiServer,
     config_map,
@@ -39,7 +39,7 @@ async def is_there(api_server: ApiServer, path: ObjectPath) -> bool:
     try:
         await api_server.api.get(path)
     except ApiError as error:
-        if error.not_found:
+        if isinstance(error, AbsentError):
             return False
         raise
     return True

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import ObjectPath
-from countersign.errors import RejectedError
+from countersign.errors import AbsentError, ConflictError, RejectedError
 from tests.support.harnesses.contract import (
     GADGETS,
     GIZMO,
@@ -62,8 +62,8 @@ async def test_a_missing_object_is_404_and_named(api_server: ApiServer, what: st
     path = ObjectPath(path.api_version, path.plural, api_server.namespace, path.name)
     error = await rejection(api_server.api.get(path))
     assert (error.code, error.reason, str(error)) == (404, "NotFound", words)
-    assert error.not_found
-    assert not error.conflict
+    assert isinstance(error, AbsentError)
+    assert not isinstance(error, ConflictError)
     assert error.retry_after is None
 
 

@@ -19,7 +19,7 @@ from countersign.cli.plugin.app import invoke
 from countersign.cluster.connection import Call
 from countersign.cluster.transport.credentials import load_context
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError
 from countersign.runtime.kopf_runtime import log_in
 from devcluster import Cluster
 from tests.support.eventually import eventually
@@ -214,7 +214,9 @@ async def test_a_websocket_expects_the_tls_server_name() -> None:
             await anext(connection.messages(call, "v5.channel.k8s.io"))
     finally:
         await connection.close()
-    assert raised.value.not_found, raised.value  # The API server itself has answered.
+    assert isinstance(raised.value, AbsentError), (
+        raised.value
+    )  # The API server itself has answered.
 
 
 def test_the_server_can_be_below_a_path_and_the_credentials_can_expire(cluster: Cluster) -> None:

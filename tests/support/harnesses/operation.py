@@ -7,9 +7,10 @@ from typing import Any
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.operations.impact.assessment import Assessment, Assessor
 from countersign.operations.model.change import Change
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation, Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
-from countersign.operations.model.plan import MeasuredRadius, PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.patch import Patch, PatchParameters
 from tests.support.fakes.api_server import EXECUTOR, FakeApiServer

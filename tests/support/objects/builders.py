@@ -18,9 +18,11 @@ from countersign.lifecycle.followups.tasks import with_tasks
 from countersign.operations.impact.affected_workloads import changes_workload
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation
-from countersign.operations.model.plan import ObjectReference, Plan, PlanStep, plan_digest
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_digest import plan_digest
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
-from countersign.operations.model.target import Target
+from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.model.workloads import Affected
 from countersign.operations.scale import ScaleParameters
 from countersign.policy.approval_policy import ParsedPolicy, parse_policy

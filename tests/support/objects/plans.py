@@ -2,7 +2,7 @@
 
 import json
 
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.hiding import differences
 from tests.support.objects.builders import item, pending, plan_step
 

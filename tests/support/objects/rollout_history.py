@@ -4,7 +4,7 @@ from typing import Any
 
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from tests.support.fakes.api_server.patches import copied
 from tests.support.harnesses.operation import OperationHarness, pod
 from tests.support.harnesses.patch_operations import asked

@@ -5,7 +5,8 @@ from countersign.api.status import UndoneStep
 from countersign.evidence.setbacks import setback_period_of
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.plan import SEQUENCE_FORMAT, PlanStep
+from countersign.operations.model.plan_format import SEQUENCE_FORMAT
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import Target
 from tests.support.objects.builders import after, plan_of, request, step
 

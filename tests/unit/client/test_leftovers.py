@@ -132,3 +132,11 @@ async def test_a_deletion_is_proposed_until_it_has_succeeded():
     assert [own.target for own in leftovers.lacking(run, [expired.request])] == [leftover.target]
     await (await shop.approve(await shop.create(cleanup)))
     assert leftovers.lacking(run, shop.requests) == []
+
+
+@in_virtual_time
+async def test_an_object_is_deleted_although_the_last_release_had_other_arguments():
+    shop = Releases(FIRST)
+    await shop.release(Files(web="2"))
+    await shop.release(Files(web="3", worker=None), arguments=["-f other"])
+    assert await fates(shop, Files(web="4", worker=None)) == {"worker": "deleted"}

@@ -10,7 +10,7 @@ from kubernetes.aio.client import Configuration
 from countersign.cluster.commands import run_in_pod
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult, ObjectPath, Printed
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, RejectedError
 from tests.support.fakes.api_server import EXECUTOR
 from tests.support.fakes.container_server import (
     PROTOCOL,
@@ -118,7 +118,7 @@ async def test_a_missing_pod_is_recognised_by_the_answer(server: ContainerServer
     server.rejection, server.reason = (404, 'pods "web-1" not found'), "NotFound"
     with pytest.raises(ApiError, match='pods "web-1" not found') as caught:
         await run(server)
-    assert caught.value.not_found
+    assert isinstance(caught.value, AbsentError)
     assert len(server.requests) == 1
 
 
@@ -128,14 +128,14 @@ async def test_a_404_from_a_proxy_does_not_mean_that_the_pod_is_gone(
     server.rejection = (404, "page not found")
     with pytest.raises(ApiError) as caught:
         await run(server)
-    assert (caught.value.code, caught.value.not_found) == (404, False)
+    assert (caught.value.code, isinstance(caught.value, AbsentError)) == (404, False)
 
 
 async def test_a_rejection_that_breaks_off_still_has_its_code(server: ContainerServer) -> None:
     server.rejection, server.cuts_off = (404, "pods"), True
     with pytest.raises(ApiError, match="HTTP 404") as caught:
         await run(server)
-    assert (caught.value.code, caught.value.not_found) == (404, False)
+    assert (caught.value.code, isinstance(caught.value, AbsentError)) == (404, False)
     assert len(server.requests) == 1, "a command is never sent twice"
 
 

@@ -18,7 +18,7 @@ from countersign.cluster.connection import Call, Connection, Response, pages
 from countersign.cluster.interface import PatchType, ServiceAccount
 from countersign.cluster.server_warnings import collected_warnings
 from countersign.cluster.transport.https import HttpsConnection
-from countersign.errors import ApiError, is_transient
+from countersign.errors import AbsentError, ApiError, ConflictError, is_transient
 from countersign.timing.clock import ServerClock
 from tests.support.fakes.connection import Server as ScriptedServer
 from tests.support.for_each import for_each
@@ -238,7 +238,7 @@ async def test_a_rejection_keeps_the_servers_message(
     error = await rejection(connection)
     assert (str(error), error.code, error.reason) == (status["message"], 404, "NotFound")
     assert error.retry_after is None
-    assert error.not_found
+    assert isinstance(error, AbsentError)
     assert not is_transient(error)
 
 
@@ -285,7 +285,7 @@ async def test_a_404_that_is_not_about_an_object_does_not_mean_that_it_is_gone(
 ) -> None:
     error = await error_of(404, text)
     assert error.code == 404
-    assert not error.not_found
+    assert not isinstance(error, AbsentError)
 
 
 async def test_a_403_from_a_server_that_is_still_starting_is_transient(
@@ -339,7 +339,7 @@ async def test_a_token_that_is_not_accepted_reports_nothing_about_the_request(
 async def test_a_409_is_a_transient_conflict(kmock: RawHandler, connection: Connection) -> None:
     kmock[f"patch {PATH}"] << 409 << {"message": "modified", "reason": "Conflict"}
     error = await rejection(connection, Call("PATCH", PATH, {}))
-    assert error.conflict
+    assert isinstance(error, ConflictError)
     assert is_transient(error)
 
 

@@ -13,7 +13,8 @@ from countersign.errors import ApiError, RejectedError
 from countersign.evidence.judging.diagnosis import causes
 from countersign.evidence.judging.diagnosis.causes import REASONS_LIMIT, diagnose
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import ObjectReference, PlanStep
+from countersign.operations.model.plan_step import PlanStep
+from countersign.operations.model.target import ObjectReference
 from tests.support.fakes.api_server.selectors import fields_match
 from tests.support.for_each import for_each
 

@@ -8,7 +8,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.evidence.changes.drift import UID, Drift, drift
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from tests.support.harnesses.operation import OperationHarness, node, pod
 from tests.support.objects.builders import workload
 

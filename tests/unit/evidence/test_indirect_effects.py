@@ -7,7 +7,7 @@ import pytest
 
 from benchmarks.incidents.indirect import Selector, StuckStatefulSet
 from countersign.cluster.kinds import Resource
-from countersign.operations.model.plan import plan_digest
+from countersign.operations.model.plan_digest import plan_digest
 from countersign.operations.objects.conventions import _reconciled, has_new_error
 from countersign.policy.facts import facts_of
 from countersign.view.request import view_of

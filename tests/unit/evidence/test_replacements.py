@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from countersign.evidence.pods.waits import is_replacement
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import Target
 from countersign.schema.models import format_seconds
 from tests.support.objects import plans

@@ -6,7 +6,7 @@ from countersign.api.phase import Phase
 from countersign.evidence.changes.drift import Drift, drift
 from countersign.i18n.language import Language, Locale
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.view.request import view_of
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects import plans

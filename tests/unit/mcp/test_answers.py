@@ -3,7 +3,7 @@
 from typing import Any
 
 from countersign.client.proposals import Proposal
-from countersign.mcp import answers
+from countersign.mcp import knowledge_answers
 from countersign.mcp.answers import details, repeated
 from countersign.operations.model.change import Change
 from tests.support.for_each import for_each
@@ -71,7 +71,9 @@ def test_an_agent_sees_whether_the_same_change_was_proposed_before(
 
 def test_an_agent_reads_the_steps_of_a_playbook() -> None:
     steps = [{"operation": operation().to_json()}, {"ssh": "ssh node-7 reboot"}]
-    answer = answers.playbook(playbook(title="Restart", description="It helps.", steps=steps))
+    answer = knowledge_answers.playbook(
+        playbook(title="Restart", description="It helps.", steps=steps)
+    )
     assert answer.content.text.splitlines() == [
         "Restart",
         "It helps.",

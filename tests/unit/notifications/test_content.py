@@ -13,7 +13,8 @@ from countersign.notifications.channels.apprise import plain_text
 from countersign.notifications.channels.webhook import cloud_event
 from countersign.notifications.message import Notification
 from countersign.operations.model.change import Change
-from countersign.operations.model.plan import AffectedWorkload, MeasuredRadius, Plan
+from countersign.operations.model.measured_radius import AffectedWorkload, MeasuredRadius
+from countersign.operations.model.plan import Plan
 from countersign.parsing.request_secrets import public_action
 from countersign.view.request import view_of
 from tests.support.for_each import for_each

@@ -16,8 +16,8 @@ from countersign.notifications.message import (
 )
 from countersign.notifications.request_updates import news_since
 from countersign.operations.label import LabelParameters
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.policy.assessment import PolicyContext

@@ -10,7 +10,7 @@ from countersign.cluster.kinds import built_in
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.delete_resource import DeleteResourceParameters
 from countersign.operations.model.change import digest_of
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from tests.support.fakes.api_server import LostResponse
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import OperationHarness, on, pod, recreated

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.rollout_status import change_progress
 from tests.support.for_each import for_each
 from tests.support.harnesses.patch_operations import asked, done

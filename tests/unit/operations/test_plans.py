@@ -19,7 +19,7 @@ from countersign.cluster.kinds import Resource
 from countersign.errors import StaleError
 from countersign.i18n.language import Language, Locale
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import OperationHarness
 

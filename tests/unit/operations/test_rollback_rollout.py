@@ -2,7 +2,7 @@
 
 import pytest
 
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import ApiError, ConflictError, RejectedError
 from countersign.i18n.language import ENGLISH
 from countersign.operations.model.change import Change
 from countersign.operations.model.first_format import MAX_CHANGES
@@ -158,7 +158,7 @@ async def test_revisions_that_are_not_counted_yet_are_waited_for(kind: str) -> N
     history.cluster.change(history.path, lambda live: live["metadata"].update(generation=2))
     with pytest.raises(ApiError, match="not updated its revisions yet") as caught:
         await history.plan()
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
 
 
 async def test_too_long_a_history_is_rejected_rather_than_cut_off(

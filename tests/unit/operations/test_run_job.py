@@ -7,7 +7,13 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError, RejectedError, StaleError, is_transient
+from countersign.errors import (
+    AbsentError,
+    ApiError,
+    RejectedError,
+    StaleError,
+    is_transient,
+)
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, Trace
@@ -248,7 +254,7 @@ async def test_the_plan_is_stale_if_the_cron_job_is_gone_or_replaced() -> None:
     harness.cluster.vanish(harness.path)
     with pytest.raises(ApiError) as gone:
         await harness.execute(harness.step)
-    assert gone.value.not_found
+    assert isinstance(gone.value, AbsentError)
     assert not harness.jobs
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import Resource
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import ApiError, ConflictError, RejectedError, StaleError
 from countersign.operations.bases.patch_operation import TRIES
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import OPERATIONS, Operation
@@ -134,7 +134,7 @@ async def test_an_object_that_keeps_changing_is_given_up_as_a_conflict() -> None
     harness.cluster.faults["patch"].extend([conflict()] * TRIES)
     with pytest.raises(ApiError, match="keeps changing") as caught:
         await harness.execute(step)
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
 
 
 async def test_planning_tries_the_change_if_there_is_one() -> None:

@@ -11,7 +11,7 @@ import yaml
 from countersign.client.errors import ClientError
 from countersign.client.policy_test.policy_files import policies_of
 from countersign.errors import RejectedError
-from countersign.operations.model.plan import plan_digest
+from countersign.operations.model.plan_digest import plan_digest
 from countersign.operations.model.safeguards import NO_SAFEGUARDS, Safeguards, rollback_after
 from countersign.policy.assessment import assess
 from countersign.policy.explain import explain

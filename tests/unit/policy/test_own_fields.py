@@ -46,6 +46,7 @@ OBJECTS = [
         "example.com/v1",
         spec={"rules": [{"backends": BACKENDS}], "size": 1, "template": template()},
     ),
+    named("Route", "example.com/v1", "db", spec={"engine": "registry.example.com/db:1"}),
 ]
 
 
@@ -187,3 +188,25 @@ async def test_the_advice_for_a_patch_with_many_fields_does_not_compare_each_wit
     action = patch("route/web", **{f"key{number}": 1 for number in range(300)})
     assert "can add" not in await why_not(action, allowing(OF_ROUTE))
     assert len(comparisons) < 20 * 300
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("value", "is_covered"), [("registry.example.com/db:2", True), ("evil.example/db:1", False)]
+)
+async def test_no_entry_covers_the_repository_of_an_image_under_any_name(value, is_covered):
+    entry = {"kind": "Route.example.com", "fields": ["spec.engine"]}
+    assert (await why_not(patch("route/db", engine=value), allowing(entry)) is None) == is_covered
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("text", ['{"weights": [0, 100]}', "[1]"])
+async def test_an_entry_covers_an_annotation_whose_text_is_json(text):
+    action = f"kubectl annotate ingress/web '{WEIGHT}={text}' --overwrite"
+    assert await why_not(action, allowing(OF_INGRESS)) is None
+
+
+@pytest.mark.slow
+async def test_a_built_in_kind_can_be_named_with_its_group():
+    entry = {"kind": "Deployment.apps", "fields": ["spec.minReadySeconds"]}
+    assert await why_not(patch("deployment/web", minReadySeconds=5), allowing(entry)) is None

@@ -3,7 +3,7 @@
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.client.proposing.undo_operations import undo_operations
 from countersign.incidents.trust import has_record
-from countersign.operations.model.plan import plan_digest
+from countersign.operations.model.plan_digest import plan_digest
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import Safeguards
 from countersign.policy.assessment import assess

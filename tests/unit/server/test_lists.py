@@ -395,3 +395,23 @@ async def test_a_misspelled_namespace_is_not_taken_for_one_without_policies(site
     site.api.objects["/api/v1/namespaces"] = {"items": [{"metadata": {"name": "billing"}}]}
     assert "There is no namespace biling." in await rules(site.alice, "biling")
     assert "There is no namespace" not in await rules(site.alice, "billing")
+
+
+@pytest.mark.parametrize(("ended", "targets"), [("web", ["cart"]), ("", ["web", "cart"])])
+async def test_a_playbook_is_offered_for_each_target_whose_alert_fires(site, ended, targets):
+    metadata, end = item()["metadata"], {"endsAt": format_seconds(datetime.now(UTC))}
+    alerts = [
+        {"labels": ALERT["labels"] | {"app": app}} | (end if app == ended else {})
+        for app in ("web", "cart")
+    ]
+    site.api.put("incidents", {"metadata": {**metadata, "name": "i"}, "spec": {"signals": alerts}})
+    operation = {"type": "RestartRollout", "target": {"kind": "Deployment", "name": "$(app)"}}
+    spec = {"title": "t", "symptoms": {"alertname": "HighMemory"}}
+    spec["steps"] = [{"operation": operation}]
+    site.api.put("playbooks", {"metadata": {**metadata, "name": "restart"}, "spec": spec})
+    site.api.rights.add("create")
+    page = await incidents(site.alice)
+    assert re.findall(r"Propose: Restart (\w+)</button>", page) == targets
+    shown = re.findall('name="shown" value="(.*?)"', page)[-1]
+    await propose(site.alice, "shop", "i", {"playbook": "restart", "shown": shown})
+    assert ("cart" in str(site.api.created), "'web'" in str(site.api.created)) == (True, False)

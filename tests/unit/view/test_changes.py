@@ -3,7 +3,7 @@
 from countersign.i18n.language import ENGLISH, Language, Locale
 from countersign.operations.model.change import Change
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.hiding import differences
 from countersign.view.changes.rows import ValueKey, step_view
 from countersign.view.model import DiffLine, Piece

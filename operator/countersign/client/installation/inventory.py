@@ -2,9 +2,9 @@
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from http import HTTPStatus
 from importlib.metadata import version
 
 from countersign.api.approval_request import ApprovalRequest
@@ -42,7 +42,7 @@ from countersign.cluster.leader_election import (
     published_by_holder,
 )
 from countersign.cluster.objects import listed, part, strings
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.notifications.health import DeliveryReport
 from countersign.operations.model.roles import EXECUTOR
 from countersign.policy.approval_policy import ParsedPolicy
@@ -195,9 +195,7 @@ class _InventoryReader(PermittedReader):
         """The open requests: of all namespaces or, if that is forbidden, of the user's own."""
         try:
             items = await self.client.requests(self.scope, phases=OPEN)
-        except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN:
-                raise
+        except ForbiddenError:
             if self.scope is not None:
                 self.unseen.append("You may not read requests.")
                 return []
@@ -219,12 +217,9 @@ class _InventoryReader(PermittedReader):
         """The finished requests whose knowledge entry could not be written, with the error."""
         fields = f"{COMPLETED_ON}=,{in_phases([each for each in Phase if each.terminal])}"
         found: dict[str, str] = {}
-        try:
+        with suppress(ForbiddenError):  # ``requests`` has reported that.
             async for page in self.client.pages(self.scope, fields):
                 found |= dict(_failed_writes(page))
-        except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN:  # ``requests`` has reported that.
-                raise
         return found
 
     async def _written_at(self, request: ApprovalRequest) -> datetime | None:

@@ -2,7 +2,6 @@
 
 from contextlib import suppress
 from datetime import date, datetime, timedelta
-from http import HTTPStatus
 from typing import Literal, NamedTuple
 
 from pydantic import Field, ValidationError
@@ -15,7 +14,7 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.connection import count
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.schema.census import Census, Stored
 from countersign.schema.models import LeanModel
 from countersign.schema.resources import (
@@ -156,9 +155,7 @@ async def _may_wait_for_pod(reader: PermittedReader, claim: JsonObject) -> bool:
 async def _count(reader: PermittedReader, scope: str | None) -> int | None:
     try:
         return await count(reader.client.connection, ObjectPath(API_VERSION, PLURAL, scope))
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:  # The list of open requests has reported that.
-            raise
+    except ForbiddenError:  # The list of open requests has reported that.
         return None
 
 

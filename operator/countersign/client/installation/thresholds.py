@@ -2,12 +2,11 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from http import HTTPStatus
 
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.gather import gather
 from countersign.cluster.access import is_allowed
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.operations.model.risk import Risk
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.policy.match import NamespaceLabels
@@ -52,9 +51,7 @@ async def unmet_thresholds(
     """Ask the API server where the groups may not approve. Raises ``ApiError``."""
     try:
         found = await gather(*(_without_permission(reader, each) for each in required))
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    except ForbiddenError:
         reader.unseen.append(
             "You may not check the permissions of groups, so it is unknown whether the policies "
             "can be satisfied."

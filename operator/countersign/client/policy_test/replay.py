@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from functools import reduce
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.conditions import ConditionType
@@ -23,7 +22,7 @@ from countersign.client.transport.decoding import read_or_none
 from countersign.client.transport.gather import gather
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.objects import selector_query, strings
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.reverse.outlook import undo_outlook
@@ -75,9 +74,7 @@ async def _scope(reader: PermittedReader) -> str | None:
         return client.chosen_namespace
     try:
         await client.version(None)
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    except ForbiddenError:
         reader.unseen.append(f"You may not read requests outside of namespace {client.namespace}.")
         return client.namespace
     return None

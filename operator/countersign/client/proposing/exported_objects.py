@@ -9,7 +9,7 @@ from countersign.client.targets.live_objects import resource_of
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, RejectedError
 from countersign.operations.bases.stamp import object_path
 
 
@@ -27,7 +27,7 @@ async def check_current(client: Client, files: Sequence[ManifestFile], namespace
         try:
             live = await _live(client, manifest, namespace)
         except (ApiError, RejectedError) as error:
-            if not (isinstance(error, ApiError) and error.not_found):
+            if not isinstance(error, AbsentError):
                 unchecked.append(name)
             continue
         if part(live, "metadata").get("resourceVersion") != str(version):

@@ -16,7 +16,7 @@ from countersign.cluster.objects import part
 from countersign.operations.bases.manifest import objects_in
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.change import compact
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER

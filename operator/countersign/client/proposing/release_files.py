@@ -16,7 +16,7 @@ from countersign.cluster.objects import listed, part
 from countersign.errors import RejectedError
 from countersign.operations.bases.manifest import objects_to_apply
 from countersign.operations.model.change import compact
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.objects.hooks import is_skipped_in_upgrades
 from countersign.parsing.request_secrets import secret_problem
 from countersign.text.files import MANIFEST_LIMIT

@@ -9,7 +9,7 @@ from countersign.client.api import command_on
 from countersign.client.errors import ClientError
 from countersign.client.waiting import how_to_stop
 from countersign.operations.model.operation import MAX_TARGETS, Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.reverse.outlook import undo_outlook
 from countersign.operations.rollback_rollout import rollback_of
 from countersign.parsing.render import render

@@ -6,6 +6,7 @@ Most users cannot read the archive itself. From the report, an export knows what
 
 import os
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from http import HTTPStatus
@@ -17,7 +18,7 @@ from countersign.client.transport.decoding import is_listed_command
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError, ConflictError, ForbiddenError
 from countersign.schema.models import Model, Time
 from countersign.schema.resources import ARCHIVE_NAME, DEFAULT_NAMESPACE, GROUP, NAMESPACE_VARIABLE
 from countersign.stores.archive import Archive, ended_at
@@ -131,12 +132,9 @@ async def read_report(connection: Connection, namespace: str | None = None) -> A
     namespace = namespace or os.environ.get(NAMESPACE_VARIABLE) or DEFAULT_NAMESPACE
     try:
         return _parsed(await connection.request(Call("GET", _url(namespace))))
-    except ApiError as error:
-        if error.not_found:
-            return ArchiveReport()
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
-    except ValidationError:
+    except AbsentError:
+        return ArchiveReport()
+    except ForbiddenError, ValidationError:
         pass
     return None
 
@@ -202,19 +200,14 @@ class Reporter:
             await self.connection.request(
                 Call("PATCH", _url(self.namespace), patch, PatchType.MERGE)
             )
-        except ApiError as error:
-            if not error.conflict:
-                raise
+        except ConflictError:
             return False
         return True
 
     async def _read_or_create(self) -> JsonObject:
         url = _url(self.namespace)
-        try:
+        with suppress(AbsentError):
             return await self.connection.request(Call("GET", url))
-        except ApiError as error:
-            if not error.not_found:
-                raise
         # Unlike a POST, an apply has the name in its URL, so RBAC can limit `create` to that name.
         metadata = {"name": ARCHIVE_NAME, "namespace": self.namespace, "labels": _LABELS}
         body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata}

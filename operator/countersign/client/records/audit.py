@@ -39,7 +39,7 @@ from countersign.view.steps import reported_steps, state_label, step_line
 from countersign.view.summary import summary_of
 lazy from countersign.api.approval_request import ApprovalRequest
 lazy from countersign.client.api import Client
-lazy from countersign.operations.model.plan import PlanStep
+lazy from countersign.operations.model.plan_step import PlanStep
 lazy from countersign.view.model import ReportedStep
 
 COLUMNS = (

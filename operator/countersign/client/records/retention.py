@@ -18,7 +18,7 @@ from countersign.client.transport.decoding import is_listed_command
 from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError, ConflictError
 from countersign.operations.objects.gitops import HELM_RELEASE
 from countersign.policy.requirement import MAX_HISTORY
 from countersign.schema.resources import API_VERSION, PLURAL
@@ -121,12 +121,11 @@ class Retention:
         url = ObjectPath(API_VERSION, PLURAL, metadata["namespace"], metadata["name"]).url
         try:
             await self.connection.request(Call("DELETE", url, options))
-        except ApiError as error:
-            if error.conflict:
-                result.left[metadata["uid"]] = Left.CHANGED
-                return
-            if not error.not_found:  # Otherwise an answer was lost.
-                raise
+        except ConflictError:
+            result.left[metadata["uid"]] = Left.CHANGED
+            return
+        except AbsentError:
+            pass  # The answer to an earlier deletion was lost.
         result.archived += 1
         result.left.pop(metadata["uid"], None)  # It had changed when the list was first read.
 

@@ -1,7 +1,6 @@
 """Finds executions that only the knowledge base still has, because their requests are gone."""
 
 from contextlib import nullcontext
-from http import HTTPStatus
 from typing import Any
 
 from countersign.api.phase import Phase
@@ -9,7 +8,7 @@ from countersign.client.api import Client
 from countersign.client.errors import UnreachableError
 from countersign.client.knowledge import knowledge_store
 from countersign.client.records.history import Latest, Selection
-from countersign.errors import ApiError
+from countersign.errors import ApiError, ForbiddenError
 from countersign.stores.records import Execution, ExecutionFilter
 
 _ALL = 2**31 - 1
@@ -22,7 +21,7 @@ async def compare_with_knowledge_base(client: Client, latest: Latest[Any]) -> No
     try:
         found = await _unlisted(client, latest)
     except (ApiError, UnreachableError) as error:
-        is_forbidden = isinstance(error, ApiError) and error.code == HTTPStatus.FORBIDDEN
+        is_forbidden = isinstance(error, ForbiddenError)
         latest.not_compared = _FORBIDDEN if is_forbidden else str(error)
     else:
         latest.unlisted = [f"{each.namespace}/{each.request}" for each in found]

@@ -31,7 +31,8 @@ from countersign.evidence.changes.change_state import change_state_of, step_stat
 from countersign.evidence.results.readings import readings_of
 from countersign.operations.model.change import REPLICAS, Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import Plan, PlanStep, PresentHealth
+from countersign.operations.model.plan import Plan, PresentHealth
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.notices import AUTOSCALED
 from countersign.schema.object_key import ObjectKey

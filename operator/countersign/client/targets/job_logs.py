@@ -4,7 +4,6 @@ The operator stores no log, because more users can read a request than the logs 
 """
 
 from dataclasses import dataclass
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.client.api import Client
@@ -14,7 +13,7 @@ from countersign.cluster.connection import Call
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.logs import end_of_log
 from countersign.cluster.pods import Pod
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError, ForbiddenError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import stamps_on
 from countersign.operations.model.outcome import StepContext
@@ -69,9 +68,9 @@ async def _log_of(client: Client, job: ObjectPath, request_uid: str) -> JobLog:
         path = ObjectPath("v1", "pods", job.namespace, pod.name)
         text = await end_of_log(client.connection, path, telling_container(pod))
     except ApiError as error:
-        if error.code == HTTPStatus.FORBIDDEN:
+        if isinstance(error, ForbiddenError):
             return _missing(job, _FORBIDDEN)
-        return _missing(job, _GONE if error.not_found else _UNREADABLE)
+        return _missing(job, _GONE if isinstance(error, AbsentError) else _UNREADABLE)
     return JobLog(job.name, tail(text))
 
 

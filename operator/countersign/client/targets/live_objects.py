@@ -6,7 +6,7 @@ from countersign.cluster import discovery
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource, built_in
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, RejectedError
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.revisions import where_kept
 
@@ -18,7 +18,7 @@ async def read(client: Client, target: ObjectReference) -> JsonObject | None:
         path = ObjectPath(resource.api_version, resource.plural, target.namespace, target.name)
         live: JsonObject = await client.connection.request(Call("GET", path.url))
     except (ApiError, RejectedError) as error:
-        return {} if isinstance(error, ApiError) and error.not_found else None
+        return {} if isinstance(error, AbsentError) else None
     return live
 
 

@@ -12,7 +12,7 @@ from countersign.errors import RejectedError
 from countersign.operations.model.change import Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.objects.differences import ABSENT, compare, text_of
 from countersign.operations.objects.fields import value_at

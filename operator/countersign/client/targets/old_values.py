@@ -15,7 +15,7 @@ from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
 from countersign.operations.model.change import HIDDEN, compact, digest_of, words_of
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.operations.objects.differences import compare, text_of, unquoted
 from countersign.operations.objects.fields import value_at

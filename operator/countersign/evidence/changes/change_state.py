@@ -4,10 +4,10 @@ from collections.abc import Collection
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.causes import Cause
-from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState
 from countersign.api.progress import ExecutionProgress, StepProgress
 from countersign.api.step_states import Step
+from countersign.api.upgrade import is_reverted_somewhere
 from countersign.evidence.changes.drift import compared_fields
 from countersign.evidence.changes.net_change import net_steps
 
@@ -107,7 +107,7 @@ def _reversal_of(
         return ChangeState.OVERWRITTEN if step.is_restored_by_others else ChangeState.ROLLED_BACK
     if step.overwritten is not None:
         return ChangeState.PARTIAL
-    if entry.overwritten or (entry.changed and _is_reverted_somewhere(request)):
+    if entry.overwritten or (entry.changed and is_reverted_somewhere(request.status)):
         return _state_without_details(request, step, entry)
     return None
 
@@ -120,12 +120,6 @@ def _may_have_run_halfway(step: Step, entry: StepProgress, progress: ExecutionPr
     has_only_wait_failed = failure is not None and failure.wait is not None
     has_failed = step.state in ("Failed", "Unverified") and not has_only_wait_failed
     return has_failed or step.rollback is not None
-
-
-def _is_reverted_somewhere(request: ApprovalRequest) -> bool:
-    """Whether the later check of a release up to 0.7.0 has found a revert, of an unknown step."""
-    is_reverted = request.status.condition(ConditionType.REVERTED) is not None
-    return is_reverted and not request.status.overwritten_steps
 
 
 def _state_without_details(

@@ -12,7 +12,7 @@ from countersign.operations.model.change import APPROVAL_TIME, HIDDEN, Change, c
 from countersign.operations.model.field_path import Element, FieldPath
 from countersign.operations.model.first_format import NEW_OBJECT, is_shortened
 from countersign.operations.model.operation import Operation, Unmet
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.differences import ABSENT, EMPTIED, text_of
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.revisions import TEMPLATE_RECORDS

@@ -13,7 +13,7 @@ from countersign.operations.holds.exclusions import cannot_last
 from countersign.operations.holds.marks import record_on
 from countersign.operations.model.change import REPLICAS, Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.differences import ABSENT
 from countersign.operations.objects.fields import managers, value_at
 from countersign.operations.objects.gitops import gitops_managers, is_applied_by_helm

@@ -2,7 +2,8 @@
 
 from countersign.api.causes import Cause, Failure
 from countersign.api.progress import ExecutionProgress, StepProgress
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.reverse.dependencies import needed_steps
 from countersign.schema.object_key import ObjectKey
 

@@ -6,7 +6,8 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.field_path import FieldPath, Keys
 from countersign.operations.model.first_format import MORE_CHANGES
 from countersign.operations.model.operation import Polled
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 
 
 def net_steps(plan: Plan, applied: Collection[int]) -> dict[int, PlanStep]:

@@ -16,7 +16,7 @@ from countersign.evidence.changes.drift import confirmed_fields
 from countersign.evidence.changes.effect import Effect, State
 from countersign.operations.bases.stamp import request_of, stamps_on
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.text.untrusted import clip, one_line
 
 _STILL_APPLIED: tuple[State, ...] = ("in-effect", "ended", "consumed")
@@ -100,7 +100,7 @@ def _has_run(request: ApprovalRequest, step: Step, live: JsonObject | None) -> b
         return True
     # A request with steps records each start. A single action can run without any record.
     is_unrecorded = request.phase in MOVING and (
-        request.is_single_action or step.state == "Running"
+        not request.reports_each_step or step.state == "Running"
     )
     return is_unrecorded and (
         live is None or request.metadata.uid in map(request_of, stamps_on(live))

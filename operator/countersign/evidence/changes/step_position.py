@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from countersign.api.progress import ExecutionProgress
 from countersign.api.workloads import WorkloadRecord
 from countersign.evidence.changes.net_change import net_steps
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.object_key import ObjectKey
 
 

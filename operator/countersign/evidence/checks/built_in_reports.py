@@ -1,12 +1,11 @@
 """Reads whether a CronJob or a route works. Their own status does not say that."""
 
 from collections.abc import Sequence
-from http import HTTPStatus
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import has_condition, listed, part
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.operations.model.change import Change
 from countersign.operations.model.outcome import Progress
 from countersign.operations.objects.backends import new_backends
@@ -25,9 +24,7 @@ async def failure_of_cron_job(api: Api, cron_job: JsonObject) -> Progress | None
     path = ObjectPath("batch/v1", "jobs", name_of(cron_job)[0])
     try:
         jobs = [job async for job in api.select(path) if _is_run_of(cron_job, job)]
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    except ForbiddenError:
         return None
     failed = (job["metadata"] for job in jobs if has_condition(job, "Failed"))
     first = min(failed, key=lambda job: job["creationTimestamp"], default=None)
@@ -58,8 +55,6 @@ async def missing_backends(api: Api, changes: Sequence[Change], route: JsonObjec
     try:
         async for service in api.select(ObjectPath("v1", "services", namespace)):
             missing.discard(name_of(service)[1])
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    except ForbiddenError:
         return []
     return [f"{namespace}/{name}" for name in sorted(missing)]

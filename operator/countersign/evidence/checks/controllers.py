@@ -9,7 +9,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
-from http import HTTPStatus
 
 from countersign.api.outcome import Health
 from countersign.api.progress import ExecutionProgress
@@ -17,7 +16,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import is_leaving, name_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import selected_pods
-from countersign.errors import ApiError, CountersignError
+from countersign.errors import ApiError, CountersignError, ForbiddenError
 from countersign.evidence.checks.built_in_reports import failure_of_cron_job, missing_backends
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.operations.bases.stamp import path_of
@@ -30,7 +29,8 @@ from countersign.operations.impact.controlled_objects import (
 )
 from countersign.operations.model.change import compact, touches
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects import application
 from countersign.operations.objects.argo_rollout import ArgoRollout
 from countersign.operations.objects.backends import ROUTES
@@ -107,9 +107,7 @@ async def _bad_news(api: Api, plan: Plan, step: PlanStep, live: JsonObject) -> P
 async def _read(api: Api, path: ObjectPath) -> JsonObject:
     try:
         return await api.get(path)
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
+    except ForbiddenError as error:
         group = path.api_version.rpartition("/")[0]
         raise MissingPermissionError(f"get {path.plural}.{group}".rstrip(".")) from error
 

@@ -23,7 +23,8 @@ from countersign.evidence.pods.waits import matching
 from countersign.operations.impact.affected_workloads import affected_by, all_affected, workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import Affected
 from countersign.operations.reverse.dependencies import is_created
 from countersign.schema.object_key import ObjectKey

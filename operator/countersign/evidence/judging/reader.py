@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from http import HTTPStatus
 from typing import NamedTuple
 
 from countersign.api.approval_request_spec import DEFAULT_TIMEOUT
@@ -12,7 +11,7 @@ from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod, list_pods, selected_pods
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import AbsentError, ApiError, ForbiddenError, RejectedError, is_transient
 from countersign.evidence.changes.effect import Effect, effect_of
 from countersign.evidence.pods.baseline import Snapshot, baseline_of
 from countersign.evidence.pods.canaries import is_template
@@ -29,7 +28,9 @@ from countersign.evidence.pods.symptoms import events_about, reason_to_look_up, 
 from countersign.evidence.pods.waits import matching
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.affected_workloads import existing_workloads, untouched_workloads
-from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.workloads import WORKLOADS, Affected
 from countersign.operations.objects.rollout_status import rollout_progress
@@ -292,8 +293,8 @@ class Evidence:
         if workload.kind in WORKLOADS and not any(entry.unobserved for entry in entries):
             try:
                 is_gone = (live := await self._read(_path_of(workload))) is None
-            except ApiError as error:
-                if error.code != HTTPStatus.FORBIDDEN or is_target:
+            except ForbiddenError:
+                if is_target:
                     raise
         if live is not None:
             own_pods = await pods_of(self.api, workload, live)
@@ -328,9 +329,7 @@ class Evidence:
         if path not in self._objects:
             try:
                 self._objects[path] = await self.api.get(path)
-            except ApiError as error:
-                if not error.not_found:
-                    raise
+            except AbsentError:
                 self._objects[path] = None
         return self._objects[path]
 

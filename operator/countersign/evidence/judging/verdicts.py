@@ -17,7 +17,8 @@ from countersign.evidence.pods.changed_workloads import ChangedWorkload
 from countersign.evidence.pods.comparison import Comparison, Result
 from countersign.operations.model.change import is_hidden
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.text.untrusted import clip
 
@@ -142,7 +143,7 @@ def progress_of(effect: Effect, when: When) -> Progress | None:
 def with_advice(plan: Plan, failure: Progress) -> Progress:
     """Add advice for the user to a failure that another writer has caused."""
     advice = "Check the target before you propose the change again"
-    if plan.may_be_overwritten and plan.warnings:  # A hold replaces them.
+    if plan.may_be_overwritten and plan.notices:  # A hold replaces them.
         advice = "See the warnings of the plan before you propose the change again"
     return replace(failure, advice=(Notice.of(CHECK_TARGET, f"{advice}."),))
 

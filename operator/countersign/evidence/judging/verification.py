@@ -10,7 +10,7 @@ import structlog
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.pods import Pod
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, RejectedError
 from countersign.evidence.changes.effect import IN_EFFECT, Effect, effect_of
 from countersign.evidence.changes.step_position import StepPosition
 from countersign.evidence.judging.diagnosis.causes import diagnose
@@ -28,7 +28,8 @@ from countersign.operations.bases.pod_test import PodTest
 from countersign.operations.impact.affected_workloads import unchanged_workloads, workload_of
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, StepContext
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.conventions import UNVERIFIED
 from countersign.operations.objects.rollout_status import has_only_updated_pods
 from countersign.schema.notices import Notice, sentence, with_period
@@ -350,7 +351,7 @@ class Verifier:
             try:
                 live = await self.api.get(path)
             except ApiError as error:
-                if error.not_found:
+                if isinstance(error, AbsentError):
                     return self.step.operation.gone(self.step.planned)
                 log.info("target could not be read", error=str(error))
                 continue
@@ -375,7 +376,7 @@ class Verifier:
         except TimeoutError:
             return None
         except ApiError as error:
-            if error.not_found:
+            if isinstance(error, AbsentError):
                 return self.step.operation.gone(self.step.planned)
             log.info("watch interrupted", error=str(error))
         return None
@@ -402,5 +403,9 @@ class Verifier:
         try:
             live = await self.api.get(path)
         except ApiError as error:
-            return self.step.operation.gone(self.step.planned) if error.not_found else None
+            return (
+                self.step.operation.gone(self.step.planned)
+                if isinstance(error, AbsentError)
+                else None
+            )
         return self._judged(outcome, live)

@@ -26,7 +26,7 @@ from countersign.evidence.pods import pod_state
 from countersign.evidence.pods.missing_pods import with_missing_pods
 from countersign.evidence.pods.pod_state import STEADY, Crash
 from countersign.operations.model.change import digest_of_changes
-from countersign.operations.model.plan import MAX_NAMES
+from countersign.operations.model.plan_format import MAX_NAMES
 from countersign.operations.model.workloads import CANNOT_CREATE
 from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.rollout_status import (

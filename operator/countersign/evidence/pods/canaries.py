@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import controller_of
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.evidence.pods.neighbors import Neighbor
 from countersign.operations.impact.argo_rollout_pods import using_template
@@ -27,9 +27,8 @@ async def is_template(api: Api, snapshot: Snapshot, neighbors: Iterable[Neighbor
     if may_exist or not snapshot.desired:
         try:
             primary = await api.get(ObjectPath("apps/v1", "deployments", workload.namespace, name))
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError:
+            pass
         else:
             return not snapshot.desired or _is_copy(primary, live)
     return not snapshot.desired and bool(await using_template(api, live))

@@ -23,7 +23,9 @@ from countersign.operations.impact.affected_workloads import (
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.change import digest_of_changes, touches
 from countersign.operations.model.field_path import FieldPath, Keys
-from countersign.operations.model.plan import MAX_NAMES, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import Affected, How
 from countersign.operations.objects.fields import value_at
 from countersign.operations.objects.hiding import differences

@@ -15,7 +15,8 @@ from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.change import touches
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.conventions import has_new_error
 from countersign.operations.objects.rollout_status import (
     available_pods,

@@ -12,6 +12,7 @@ from countersign.api.workloads import IDLE_NEIGHBORS_LIMIT, WorkloadRecord
 from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.objects import part
 from countersign.errors import ApiError
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.operations.objects.fields import owners
 from countersign.operations.objects.rollout_status import wanted_pods
 from countersign.schema.models import format_seconds
@@ -102,5 +103,5 @@ async def _list(api: Api, namespace: str) -> list[Neighbor]:
             )
             neighbors.append(neighbor)
 
-    await asyncio.gather(*map(add, ("Deployment", "StatefulSet", "DaemonSet")))
+    await asyncio.gather(*map(add, ROLLED_OUT))
     return neighbors

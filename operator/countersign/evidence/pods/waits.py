@@ -3,18 +3,17 @@
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import replace
 from datetime import datetime
-from http import HTTPStatus
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import is_leaving, name_of, owner_of
 from countersign.cluster.objects import listed, number, part
 from countersign.cluster.pods import Pod
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ForbiddenError
 from countersign.evidence.pods.changed_workloads import scales_down
 from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.affected_pods import POD_CONTROLLERS
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait, awaited
 from countersign.operations.objects.json_path import has_value
@@ -82,11 +81,10 @@ async def matching(api: Api, target: Target) -> AsyncIterator[JsonObject]:
     if target.selector is None:
         try:
             named = await api.get(replace(path, name=target.name or ""))
-        except ApiError as error:
-            if error.not_found:
-                return
-            if error.code != HTTPStatus.FORBIDDEN:
-                raise
+        except AbsentError:
+            return
+        except ForbiddenError:
+            pass
         else:
             yield named
             return

@@ -11,8 +11,9 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, Health, RequestOutcome
-from countersign.api.readiness import needs_readiness, with_readiness
+from countersign.api.readiness import with_readiness
 from countersign.api.status_updates import status_changes
+from countersign.api.upgrade import needs_readiness
 from countersign.cluster.interface import JsonObject
 from countersign.evidence.changes import leftovers
 from countersign.evidence.changes.change_state import change_state_of, paused_again, step_state_of

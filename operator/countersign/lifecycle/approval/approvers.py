@@ -185,11 +185,11 @@ def _candidate_users(
 
     The requester, the submitter, the author and those who have already approved are left out.
     """
-    spec, known = assessment.request.spec, assessment.request.status.approvers
+    request = assessment.request
+    spec, known = request.spec, request.status.approvers
     done = {
         spec.requested_by,
         spec.submitted_by,
-        spec.author,
         *(each.signer for each in assessment.quorum.approvals),
     }
     names = [
@@ -197,4 +197,5 @@ def _candidate_users(
         *(user for each in assessment.missing for user in each.users),
         *reversed(signers),
     ]
-    return ((name, signers.get(name, ())) for name in names if name not in done)
+    others = (name for name in names if name not in done and not request.is_authored_by(name))
+    return ((name, signers.get(name, ())) for name in others)

@@ -10,7 +10,10 @@ from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequ
 from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.model.change import Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
-from countersign.operations.model.plan import MAX_CARRIED, Plan, PlanStep, plan_digest
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_digest import plan_digest
+from countersign.operations.model.plan_format import MAX_CARRIED
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.differences import unquoted
 
 type _Values = Mapping[FieldPath, tuple[str | None, str | None]]

@@ -12,7 +12,7 @@ from countersign.api.signature import Signature
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.policy.requirements.chat import against_link
 from countersign.schema.resources import API_VERSION
 
@@ -54,9 +54,7 @@ class RelayedEntries:
         call = Call("GET", ObjectPath(API_VERSION, LINK_PLURAL, None, name).url)
         try:
             return ChatLink.model_validate(await self._connection.request(call))
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError:
             return None  # Also if the relay is not installed.
 
     async def _is_allowed(

@@ -85,10 +85,8 @@ class Decider:
             # Read again, because policies may have changed in the meantime.
             context = replace(await self.context(request), trust=trust)
             result = function(request, context, self._clock.now())
-        is_automatic = (
-            isinstance(result, Approve) and result.approval.mode is ApprovalMode.AUTOMATIC
-        )
-        if not (is_automatic and request.metadata.returns_if_deleted):
+        mode = result.approval.mode if isinstance(result, Approve) else None
+        if not (mode is ApprovalMode.AUTOMATIC and request.metadata.returns_if_deleted):
             return result
         use = await self._checker.used.claim_automatic(request, self._clock.now())
         context = replace(await self.context(request), trust=trust, automatic_use=use)

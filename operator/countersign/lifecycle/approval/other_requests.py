@@ -7,7 +7,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import ApiError, RefusedError, RejectedError
 from countersign.evidence.setbacks import (
     SETBACK_PERIOD,
     compare,
@@ -19,7 +19,9 @@ from countersign.lifecycle.approval.carried_approvals import with_carried_approv
 from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.lifecycle.planning.warnings.order import with_notices
 from countersign.lifecycle.ports import RequestReader
-from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import VALUE_LIMIT
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.setback import OtherRevision, Setback
 from countersign.operations.rollback_rollout import new_image
@@ -103,9 +105,7 @@ class OtherRequests:
             return None
         try:
             others = await self._requests.setbacks_for(request.metadata.namespace, plan)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError:
             return None if plan.is_not_compared else _UNKNOWN
         setback, seen = compare(request, plan.steps, others, now).setback, plan.setback
         if setback is None or setback.is_outdated:

@@ -13,7 +13,13 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.cluster.interface import Cluster
-from countersign.errors import ApiError, CountersignError, RejectedError, StaleError, is_transient
+from countersign.errors import (
+    ApiError,
+    CountersignError,
+    RefusedError,
+    RejectedError,
+    StaleError,
+)
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.other_requests import OtherRequests
@@ -234,9 +240,7 @@ class ApprovalStage:
         obstacle: NoRollback | None
         try:
             plan, risk = await self._planner.with_safeguards(draft, safeguards)
-        except (ApiError, RejectedError) as error:
-            if is_transient(error):
-                raise
+        except (RefusedError, RejectedError) as error:
             detail = clip(str(error), DETAIL_LIMIT)
             obstacle = NoRollback(reason=Obstacle.NOT_PLANNED, detail=detail)
         else:

@@ -7,6 +7,7 @@ docs/reference/threats.md says who gains what.
 import asyncio
 import hashlib
 import json
+from contextlib import suppress
 from datetime import datetime, timedelta
 
 from countersign.api.approval_request import ApprovalRequest
@@ -14,7 +15,7 @@ from countersign.api.signature import CheckResult
 from countersign.cluster.connection import METADATA_ONLY, Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ConflictError
 from countersign.policy.freshness import VALIDITY
 from countersign.schema.resources import API_VERSION, PLURAL
 
@@ -60,11 +61,8 @@ class UsedApprovals:
     ) -> CheckResult:
         async with self._lock:
             while True:
-                try:
+                with suppress(ConflictError):  # Otherwise, a former leader has just written.
                     return await self._try_claim(request, key, at, now)
-                except ApiError as error:
-                    if not error.conflict:  # Otherwise, a former leader has just written.
-                        raise
 
     async def _try_claim(
         self, request: ApprovalRequest, key: str, at: datetime, now: datetime
@@ -95,9 +93,7 @@ class UsedApprovals:
     async def _read(self, path: ObjectPath) -> JsonObject | None:
         try:
             return await self._connection.request(Call("GET", path.url))
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return None
 
     async def _write(self, path: ObjectPath, live: JsonObject | None, data: JsonObject) -> None:

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
 
+from countersign.api.approval_request import ApprovalRequest
+from countersign.api.approval_request_spec import cancelled
 from countersign.api.progress import ExecutionProgress
 from countersign.api.url_progress import Doubts, Round
 from countersign.cluster.interface import Cluster
@@ -155,3 +157,20 @@ def stop_of(progress: ExecutionProgress | None, stop: Stop) -> Stop:
     if progress is None or progress.failure is None:
         return stop
     return stop.of_observation if progress.failure.observe else stop.of_rollback
+
+
+def interruption(request: ApprovalRequest, stop: Stop | None = None) -> Stop | None:
+    """Return a ``Stop`` signal if the request was canceled or deleted; otherwise None.
+
+    ``stop`` is the signal of a running attempt, which is set instead of a new one. The reconciler
+    uses the result to end the request itself, because Kopf's daemon may be asleep or gone.
+    """
+    stop, spec = stop or Stop(), request.spec
+    is_deleted = request.metadata.deletion_timestamp is not None
+    if response := request.response_to_cancellation:
+        stop.finished_early_by = spec.cancelled_by if spec.keep and response == "leave" else None
+        reason = cancelled(spec.cancelled_by, spec.cancel_comment)
+        stop.because(reason, "leave" if is_deleted else response)
+    elif is_deleted:
+        stop.because("deleted")
+    return stop if stop.is_set() else None

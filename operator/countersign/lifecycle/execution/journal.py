@@ -25,7 +25,7 @@ from countersign.api.status_draft import StatusDraft
 from countersign.api.status_updates import read_as
 from countersign.api.workloads import WorkloadRecord
 from countersign.cluster.interface import OUTPUT_LIMIT, ServiceAccount
-from countersign.errors import ApiError, CountersignError, is_transient
+from countersign.errors import AbsentError, ApiError, ConflictError, CountersignError, is_transient
 from countersign.evidence.pods.baseline import bounded, without_starting_pods
 from countersign.evidence.pods.changed_workloads import (
     changed_workloads,
@@ -39,7 +39,8 @@ from countersign.lifecycle.status_writer import KubernetesStatusWriter
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import Outcome, StepContext
-from countersign.operations.model.plan import MAX_STEPS, PlanStep
+from countersign.operations.model.plan_format import MAX_STEPS
+from countersign.operations.model.plan_step import PlanStep
 from countersign.timing.clock import Clock
 from countersign.view.result.message import running_message
 
@@ -339,10 +340,14 @@ class Journal:
                     running = StatusDraft(self.current, self.clock.now()).done(message)
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
-                conflicts, is_current = conflicts + error.conflict, False
-                if conflicts == _MAX_CONFLICTS or not (error.conflict or is_transient(error)):
-                    raise (GoneError if error.not_found else TakenOverError)(str(error)) from error
-                if not error.conflict:
+                conflicts, is_current = conflicts + isinstance(error, ConflictError), False
+                if conflicts == _MAX_CONFLICTS or not (
+                    isinstance(error, ConflictError) or is_transient(error)
+                ):
+                    raise (GoneError if isinstance(error, AbsentError) else TakenOverError)(
+                        str(error)
+                    ) from error
+                if not isinstance(error, ConflictError):
                     log.warning("progress could not be written", error=str(error))
                     await asyncio.sleep(_RETRY_SECONDS)
             else:

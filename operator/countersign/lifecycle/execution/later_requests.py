@@ -18,7 +18,7 @@ from countersign.evidence.changes.overwrites import (
 )
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.bases.stamp import request_of, stamps_on
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 
 log = structlog.get_logger()
 

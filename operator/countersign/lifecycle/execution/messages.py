@@ -4,7 +4,8 @@ from collections.abc import Iterable
 
 from countersign.api.progress import ExecutionProgress
 from countersign.lifecycle.execution.actions import StepRef
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.notices import with_period
 
 COMMAND_FAILED = "CommandFailed"

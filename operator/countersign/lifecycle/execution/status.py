@@ -20,7 +20,8 @@ from countersign.errors import is_transient
 from countersign.evidence.changes.change_state import change_state_of
 from countersign.evidence.pods.baseline import without_starting_pods
 from countersign.evidence.results.readings import readings_of
-from countersign.operations.model.plan import VALUE_LIMIT, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip, clip_before
 
@@ -210,7 +211,7 @@ def _final_progress(
     plan, progress = request.status.plan, request.progress
     if ending.interruption is None:
         return progress and progress.model_copy(update={"output": None, "command": None})
-    if plan is None or not request.is_single_action:
+    if plan is None or request.reports_each_step:
         return progress
     # The journal was not written ahead, so any step without an entry may have run too.
     known = progress or ExecutionProgress(writer="")

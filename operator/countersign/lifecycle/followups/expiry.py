@@ -11,7 +11,7 @@ import structlog
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.status import OldValuesStatus
-from countersign.errors import ApiError, CountersignError, is_transient
+from countersign.errors import CountersignError, RefusedError
 from countersign.incidents.backends import Backends
 from countersign.lifecycle.followups.outbox import StatusWriter
 from countersign.operations.reverse.saved_values import SavedValues
@@ -101,8 +101,6 @@ class Expiry:
                 if saved := SavedValues.of(step.planned.undo):
                     api = self._backends.cluster.acting_as(request.account_for(step.planned))
                     await saved.delete(api, request.metadata.uid)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             return old_values.model_copy(update={"error": clip(str(error))})
         return OldValuesStatus(state="Deleted", until=old_values.until)

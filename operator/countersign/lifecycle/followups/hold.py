@@ -8,14 +8,14 @@ from countersign.api.hold import HeldObject, HoldCause, HoldState, HoldStatus
 from countersign.api.phase import Phase
 from countersign.api.tasks import HOLD, TaskResult, TaskState, pending
 from countersign.cluster.interface import PatchType
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import AbsentError, ApiError, RejectedError, is_transient
 from countersign.incidents.repair import ExecutedRequest
 from countersign.lifecycle.followups.hold_message import hold_message
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds import marks
 from countersign.operations.holds.marks import HoldRecord
 from countersign.operations.holds.values import keys_of
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.text.untrusted import clip
 
 LOOK_EVERY = timedelta(seconds=30)
@@ -140,9 +140,7 @@ async def _read_held_object(
     path = await path_of(api, step.target)
     try:
         live = await api.get(path)
-    except ApiError as error:
-        if not error.not_found:
-            raise
+    except AbsentError:
         live = None
     if live is None or live["metadata"]["uid"] != step.target.uid:
         return HoldRecord("Ended", HoldCause.OBJECT_DELETED) if was_held else None

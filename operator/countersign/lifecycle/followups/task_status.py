@@ -29,7 +29,7 @@ from countersign.api.tasks import (
     pending,
 )
 from countersign.incidents.withdrawal import add_answer
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.text.untrusted import clip
 
 MAX_MESSAGES = 16

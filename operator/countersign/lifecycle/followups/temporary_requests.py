@@ -18,7 +18,7 @@ from countersign.api.status_updates import precondition, read_as
 from countersign.cluster.connection import METADATA_ONLY, Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import listed, strings
-from countersign.errors import ApiError, CountersignError
+from countersign.errors import AbsentError, ApiError, ConflictError, CountersignError
 from countersign.operations.objects.gitops import HELM_RELEASE, gitops_managers
 from countersign.schema.resources import API_VERSION, KIND, PLURAL
 from countersign.timing.clock import Clock
@@ -70,7 +70,7 @@ class TemporaryRequests:
                 await self.connection.request(Call("DELETE", url, options))
                 log.info("deleted a request", request=request.key, why=request.status.temporary)
         except ApiError as error:  # One request must not keep the others from being deleted.
-            if not (error.not_found or error.conflict):
+            if not isinstance(error, AbsentError | ConflictError):
                 log.warning("failed to delete a request", url=url, error=str(error))
 
 

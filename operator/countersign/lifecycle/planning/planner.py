@@ -49,13 +49,9 @@ from countersign.operations.impact.affected_workloads import (
     has_something_to_observe,
 )
 from countersign.operations.impact.blast_radius import Impact
-from countersign.operations.model.plan import (
-    MAX_NAMES,
-    MAX_WARNINGS,
-    VALUE_LIMIT,
-    Plan,
-    PlanStep,
-)
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES, MAX_WARNINGS, VALUE_LIMIT
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.safeguards import (
     DEFAULT_ROLLBACK,

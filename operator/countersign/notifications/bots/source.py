@@ -7,7 +7,7 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.access import is_allowed
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError
+from countersign.errors import AbsentError
 from countersign.notifications.bots.cards import present
 from countersign.notifications.bots.confirmation import ChatLimits
 from countersign.notifications.config import NotificationConfig
@@ -46,9 +46,7 @@ class RequestSource:
         path = ObjectPath(API_VERSION, PLURAL, subject.namespace, subject.name)
         try:
             live = await self.connection.request(Call("GET", path.url))
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return None
         is_same = live["metadata"]["uid"] == subject.uid
         return ApprovalRequest.model_validate(live) if is_same else None

@@ -8,7 +8,7 @@ from pydantic import ValidationError
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import ObjectPath, PatchType
 from countersign.cluster.objects import strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError
 from countersign.schema.models import LeanModel, Time
 from countersign.telemetry.unreadable import warn_unreadable
 
@@ -64,9 +64,7 @@ class Threads:
     async def load(self) -> None:
         try:
             found = await self._connection.request(Call("GET", self._url))
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return
         for key, text in strings(found, "data").items():
             try:
@@ -84,9 +82,7 @@ class Threads:
         patch = Call("PATCH", self._url, {"data": data}, PatchType.MERGE, accept=_NO_CONTENT)
         try:
             await self._connection.request(patch)
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             data = {key: _json(each) for key, each in self.known.items() if key not in old}
             body = {"metadata": {"name": _NAME}, "data": data}
             await self._connection.request(Call("POST", self._collection.url, body))

@@ -12,7 +12,7 @@ from typing import ClassVar
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.stamp import path_of, reference
 from countersign.operations.model import phrases, risk
@@ -20,7 +20,7 @@ from countersign.operations.model.affected_pods import AffectedPods, single_pod
 from countersign.operations.model.change import DELETED_OBJECT, Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import PODS
@@ -80,10 +80,8 @@ class DeleteOperation(Operation):
         # not report that.
         try:
             left = await api.get(path)
-        except ApiError as error:
-            if error.not_found:
-                return None
-            raise
+        except AbsentError:
+            return None
         return left if left["metadata"].get("uid") == metadata.get("uid") else None
 
     async def plan(self, api: Api) -> Draft:
@@ -109,9 +107,7 @@ class DeleteOperation(Operation):
         path = await path_of(api, planned.target)
         try:
             return await self._delete(api, planned, path)
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return Outcome(changed=False, message=_GONE_ALREADY)
 
     async def _delete(self, api: Api, planned: PlannedChange, path: ObjectPath) -> Outcome:
@@ -129,9 +125,7 @@ class DeleteOperation(Operation):
             body = {**options, "preconditions": conditions}
             try:
                 left = await self.send(api, path, live, body)
-            except ApiError as error:
-                if not error.conflict:
-                    raise
+            except ConflictError:
                 continue
             return Outcome(changed=True, live=left, watched=path if left else None)
         raise ApiError(f"{planned.described} keeps changing", code=409)
@@ -141,9 +135,7 @@ class DeleteOperation(Operation):
         path = await path_of(api, planned.target)
         try:
             live = await api.get(path)
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             return Trace.GONE
         replaced = live["metadata"]["uid"] != planned.target.uid
         is_deleted = _ends_already(live, self.options())

@@ -16,7 +16,7 @@ from typing import ClassVar
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.metadata import name_of
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
     RECORD_RISK,
@@ -56,7 +56,7 @@ from countersign.operations.model.change import (
 )
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import Outcome, Progress, StepContext, Trace
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.target import Target, reserved, with_article
@@ -182,9 +182,8 @@ class DryRunOperation(Operation):
             live = await _read(api, path, may_be_absent=self.creates)
             try:
                 after = await self._write(api, path, live, DRY_RUN, dry_run=True)
-            except ApiError as error:
-                if not error.conflict:
-                    raise
+            except ConflictError:
+                pass
             else:
                 return self._draft(path, live, after)
         raise _keeps_changing(self.one)
@@ -213,9 +212,8 @@ class DryRunOperation(Operation):
                     await context.save_old_values(live)
                 with planned.stale_if_rejected():
                     after = await self._write(api, path, live, context)
-            except ApiError as error:
-                if not error.conflict:
-                    raise
+            except ConflictError:
+                pass
             else:
                 return Outcome(changed=True, live=after, watched=path)
         raise _keeps_changing(self.one)
@@ -313,8 +311,8 @@ def _are_labels(changes: Sequence[Change]) -> bool:
 async def _read(api: Api, path: ObjectPath, *, may_be_absent: bool) -> JsonObject | None:
     try:
         return await api.get(path)
-    except ApiError as error:
-        if error.not_found and may_be_absent:
+    except AbsentError:
+        if may_be_absent:
             return None
         raise
 

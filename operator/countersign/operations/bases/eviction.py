@@ -9,7 +9,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import matches, number, part
 from countersign.cluster.pods import Pod
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ConflictError, ForbiddenError, RejectedError
 from countersign.operations.model.outcome import Progress
 from countersign.text.untrusted import clip
 
@@ -139,7 +139,7 @@ async def evict_all(api: Api, pods: list[Pod], grace: int | None) -> Progress:
         if error is not None and not _is_gone(error) and not is_terminating(error)
     ]
     for _, error in held:
-        if isinstance(error, ApiError) and error.code == HTTPStatus.FORBIDDEN:
+        if isinstance(error, ForbiddenError):
             raise error
     reasons = await _reasons(api, held)
     left = "1 pod is left" if len(pods) == 1 else f"{len(pods)} pods are left"
@@ -156,7 +156,7 @@ async def _evict(api: Api, pod: Pod, grace: int | None, *, dry_run: bool = False
 
 def _is_gone(error: ApiError | RejectedError) -> bool:
     """Whether the pod does not exist any more; 409 means that another one has its name."""
-    return isinstance(error, ApiError) and (error.not_found or error.conflict)
+    return isinstance(error, ApiError) and (isinstance(error, AbsentError | ConflictError))
 
 
 async def _reasons(api: Api, held: list[tuple[Pod, ApiError | RejectedError]]) -> str:

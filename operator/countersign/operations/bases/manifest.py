@@ -15,7 +15,7 @@ from countersign.cluster.kinds import built_in
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
 from countersign.operations.bases.stamp import STAMP
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN, Target
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER

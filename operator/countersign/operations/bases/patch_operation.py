@@ -18,7 +18,7 @@ from typing import ClassVar
 
 from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import ApiError, ConflictError, RejectedError, StaleError
 from countersign.operations.bases.hold_marks import write
 from countersign.operations.bases.stamp import (
     STAMP,
@@ -111,9 +111,8 @@ class PatchOperation(Operation):
             body = self._body(live, draft.target, DRY_RUN)
             try:
                 after = await api.patch(path, body, form=self.form, dry_run=True)
-            except ApiError as error:
-                if not error.conflict:
-                    raise
+            except ConflictError:
+                pass
             else:
                 return self._after_dry_run(draft, live, after)
         raise ApiError(f"{self.one.described} keeps changing", code=409, reason="Conflict")
@@ -185,9 +184,7 @@ class PatchOperation(Operation):
                     await self._check_admission(api, planned, live)
                     await context.save_old_values(live)
                 after = await write(api, path, body, live, context, form=self.form)
-            except ApiError as error:
-                if not error.conflict:
-                    raise
+            except ConflictError:
                 must_read = True
             else:
                 return Outcome(changed=True, live=after, watched=path)

@@ -6,13 +6,14 @@ pod that an outdated attempt creates never starts. See decision 29.
 """
 
 import hashlib
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed, part
 from countersign.cluster.pods import Pod, termination_message
-from countersign.errors import ApiError, is_transient
+from countersign.errors import AbsentError, ApiError, RefusedError
 from countersign.operations.bases.manifest import TEST
 from countersign.operations.bases.stamp import is_stamped
 from countersign.operations.model.outcome import Progress, StepContext
@@ -41,12 +42,9 @@ def gated(pod: JsonObject) -> JsonObject:
 
 async def remove(api: Api, path: ObjectPath, context: StepContext) -> None:
     """Delete the pod, unless it is gone or is not that of this step. Raises ``ApiError``."""
-    try:
+    with suppress(AbsentError):
         if is_stamped(live := await api.get(path), context):
             await api.delete(path, {"preconditions": {"uid": live["metadata"]["uid"]}})
-    except ApiError as error:
-        if not error.not_found:
-            raise
 
 
 @dataclass(frozen=True)
@@ -72,10 +70,8 @@ class PodTest:
             if progress.state == "underway" and _GATE in listed(live["spec"], "schedulingGates"):
                 spec = {"schedulingGates": [{**_GATE, "$patch": "delete"}]}
                 await self.api.patch(self.path, {"metadata": {"uid": self.uid}, "spec": spec})
-        except ApiError as error:
-            if is_transient(error):
-                raise
-            return _LOST if error.not_found else _not_started(clip(str(error)))
+        except RefusedError as error:
+            return _LOST if isinstance(error, AbsentError) else _not_started(clip(str(error)))
         has_result = progress.state in ("done", "test-failed")
         return await self._with_output(progress, live) if has_result else progress
 

@@ -17,7 +17,7 @@ from countersign.cluster.interface import (
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.metadata import controller_of, labels_of
 from countersign.cluster.objects import matches, parse_selector, part, strings
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.template_version import DEPLOYMENT_REVISION, TEMPLATE_GENERATION
@@ -208,11 +208,8 @@ class Simulation:
 
     async def _check_can_patch(self, path: ObjectPath, form: PatchType) -> None:
         """Check permissions and the patch type, which the API server does before any read."""
-        try:
+        with suppress(AbsentError):
             await self._api.patch(path, {}, form=form, dry_run=True)
-        except ApiError as error:
-            if not error.not_found:
-                raise
 
     async def create(
         self, path: ObjectPath, body: JsonObject, *, dry_run: bool = False
@@ -238,8 +235,8 @@ class Simulation:
         own = replace(path, name=part(body, "metadata").get("name", ""))
         try:
             return await self._api.create(path, body, dry_run=True)
-        except ApiError as error:
-            if not (error.conflict and own in self._earlier and own in self._read):
+        except ConflictError:
+            if not (own in self._earlier and own in self._read):
                 raise
         if path.api_version == "apps/v1":  # The defaults of workloads do not depend on their names.
             renamed = merge_patched(body, {"metadata": {"name": None, "generateName": "dry-run-"}})
@@ -264,12 +261,9 @@ class Simulation:
         self, path: ObjectPath, created: JsonObject, options: JsonObject
     ) -> JsonObject:
         """Simulate deleting a step's new object. Permissions are checked although it is missing."""
-        try:
+        with suppress(AbsentError):
             unconditional = {key: own for key, own in options.items() if key != "preconditions"}
             await self._api.delete(path, unconditional, dry_run=True)
-        except ApiError as error:
-            if not error.not_found:
-                raise
         self._deleted.pop(path, None)
         why = "an earlier step deletes the object" if created["metadata"].get("finalizers") else ""
         self._current[path] = _Simulated(None, None, why)

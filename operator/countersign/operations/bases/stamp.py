@@ -8,7 +8,7 @@ import re
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource
 from countersign.cluster.objects import strings
-from countersign.errors import ApiError, StaleError
+from countersign.errors import AbsentError, StaleError
 from countersign.operations.model.outcome import StepContext, Trace
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.target import ObjectReference, Target
@@ -91,9 +91,7 @@ async def find_stamp(api: Api, planned: PlannedChange, context: StepContext) -> 
     path = await path_of(api, planned.target)
     try:
         live = await api.get(path)
-    except ApiError as error:
-        if not error.not_found:
-            raise
+    except AbsentError:
         return Trace.GONE if planned.target.uid is not None else Trace.NONE
     if is_stamped(live, context):
         return Trace.DONE

@@ -7,10 +7,11 @@ object is still in the approved state, which every command ends.
 """
 
 from abc import abstractmethod
+from contextlib import suppress
 from dataclasses import replace
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
-from countersign.errors import OUTCOME_UNKNOWN, ApiError, RejectedError, StaleError
+from countersign.errors import OUTCOME_UNKNOWN, ApiError, ConflictError, RejectedError, StaleError
 from countersign.operations.bases.patch_operation import DRY_RUN, TRIES
 from countersign.operations.bases.stamp import (
     STAMP,
@@ -84,13 +85,10 @@ class StatusCommand(Operation):
             self.check_as_planned(planned, live)
             if not planned.changes:
                 return Outcome(changed=False, live=live, watched=path)
-            try:
+            with suppress(ConflictError):
                 return Outcome(
                     changed=True, live=await self._give(api, path, live, context), watched=path
                 )
-            except ApiError as error:
-                if not error.conflict:
-                    raise
             live = await api.get(path)
         raise ApiError(f"{planned.described} keeps changing", code=409)
 

@@ -7,10 +7,11 @@ user name that started the sync, which identifies the request. See decision 22.
 
 from abc import abstractmethod
 from collections.abc import Sequence
+from contextlib import suppress
 
 from countersign.cluster.interface import Api, JsonObject, PatchType
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError, StaleError
+from countersign.errors import AbsentError, ApiError, ConflictError, StaleError
 from countersign.operations.bases.patch_operation import TRIES
 from countersign.operations.bases.stamp import STAMP, is_stamped, path_of, reference, stamp_after
 from countersign.operations.model.change import Change
@@ -84,13 +85,10 @@ class SyncOperation(Operation):
                 )
             if application.is_syncing(live):  # Argo CD would drop a second operation silently.
                 raise ApiError(f"another sync of {planned.described} is in progress", code=409)
-            try:
+            with suppress(ConflictError):
                 return Outcome(
                     changed=True, live=await self.write(api, live, context), watched=path
                 )
-            except ApiError as error:
-                if not error.conflict:
-                    raise
         raise ApiError(f"{planned.described} keeps changing", code=409)
 
     async def trace(self, api: Api, planned: PlannedChange, context: StepContext) -> Trace:
@@ -124,10 +122,8 @@ class SyncOperation(Operation):
 async def _same_object(api: Api, planned: PlannedChange) -> JsonObject | None:
     try:
         live = await api.get(await path_of(api, planned.target))
-    except ApiError as error:
-        if error.not_found:
-            return None
-        raise
+    except AbsentError:
+        return None
     return live if live["metadata"]["uid"] == planned.target.uid else None
 
 

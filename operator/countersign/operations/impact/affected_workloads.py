@@ -7,7 +7,8 @@ from collections.abc import Iterator
 
 from countersign.operations.model.affected_pods import ROLLOUT_SETTINGS
 from countersign.operations.model.change import REPLICAS, touches
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.workloads import WORKLOADS, Affected
 from countersign.operations.reverse.dependencies import is_created

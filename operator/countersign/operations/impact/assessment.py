@@ -21,8 +21,8 @@ from countersign.operations.impact.data_loss import deletion_risk
 from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.impact.restarts import removed_keys, removed_keys_in_use
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Reason, Risk, highest
 from countersign.operations.model.target import Target
 from countersign.operations.objects.node_access import node_access

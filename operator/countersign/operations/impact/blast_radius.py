@@ -9,7 +9,6 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from http import HTTPStatus
 from typing import NamedTuple
 
 import structlog
@@ -18,7 +17,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import matches, number, part, selects, strings
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods, shared_selector
-from countersign.errors import ApiError, is_transient
+from countersign.errors import ApiError, ForbiddenError, RefusedError
 from countersign.operations.impact.argo_rollout_pods import using_template
 from countersign.operations.impact.disruption_budgets import is_violated
 from countersign.operations.impact.restarts import outdated_workloads
@@ -29,13 +28,9 @@ from countersign.operations.model.affected_pods import (
     PodSearch,
     that_refer_to,
 )
+from countersign.operations.model.measured_radius import AffectedWorkload, MeasuredRadius
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import (
-    MAX_NAMES,
-    VALUE_LIMIT,
-    AffectedWorkload,
-    MeasuredRadius,
-)
+from countersign.operations.model.plan_format import MAX_NAMES, VALUE_LIMIT
 from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
 
@@ -79,9 +74,7 @@ class _Lists:
         """
         try:
             return await listing
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             self.has_all_pods &= what != "Pods"
             where = f"{what} in {namespace}" if namespace else what
             log.info("blast radius: objects could not be listed", what=where, error=str(error))
@@ -448,7 +441,7 @@ def _bounded(what: str, names: Iterable[str], unknown: list[str]) -> tuple[str, 
 
 
 def _why(error: ApiError, plural: str, namespace: str | None) -> str:
-    if error.code != HTTPStatus.FORBIDDEN:
+    if not isinstance(error, ForbiddenError):
         return clip(str(error), _ERROR_LIMIT)
     role = "" if namespace else " in a ClusterRole"
     return f"permission denied (grant the service account the list verb on {plural}{role})"

@@ -2,7 +2,7 @@
 
 from countersign.operations.flux import FLUX_KINDS
 from countersign.operations.model.change import touches
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.backends import ROUTES
 
 AUTOSCALER = "HorizontalPodAutoscaler"

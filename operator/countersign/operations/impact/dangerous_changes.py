@@ -13,7 +13,8 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.field_path import FieldPath, Keys
 from countersign.operations.model.images import is_image, repository_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import VALUE_LIMIT, Danger, PlanStep
+from countersign.operations.model.plan_format import VALUE_LIMIT
+from countersign.operations.model.plan_step import Danger, PlanStep
 from countersign.operations.objects.differences import ABSENT, Difference, compare, is_data
 from countersign.text.untrusted import clip
 

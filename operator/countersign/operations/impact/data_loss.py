@@ -8,7 +8,7 @@ from countersign.cluster.objects import listed, number, part
 from countersign.operations.bases.delete_operation import DeleteOperation
 from countersign.operations.impact.changed_field import stops_retaining
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import MAX_NAMES
+from countersign.operations.model.plan_format import MAX_NAMES
 from countersign.operations.model.risk import Reason, Risk, sensitivity
 from countersign.operations.model.target import with_article
 

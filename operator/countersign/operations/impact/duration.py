@@ -6,7 +6,7 @@ from countersign.cluster.pod_spec import PodSpec
 from countersign.operations.impact.affected_workloads import changes_workload
 from countersign.operations.model.affected_pods import continued_rollout, rollout
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.rollout_status import wanted_pods
 

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from countersign.cluster.objects import part
 from countersign.operations.model.change import starts_rollout
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import PlanStep, are_written_together
+from countersign.operations.model.plan_step import PlanStep, are_written_together
 from countersign.operations.model.workloads import WORKLOADS
 
 _WITHOUT_TRAFFIC = ("HorizontalPodAutoscaler", "CronJob")

@@ -14,7 +14,7 @@ from countersign.cluster.pod_spec import PodSpec, required_config_maps
 from countersign.cluster.pods import Pod
 from countersign.operations.model.affected_pods import AffectedPods
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.schema.object_key import ObjectKey
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import WORKLOADS
 
 

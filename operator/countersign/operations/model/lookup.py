@@ -8,10 +8,10 @@ never store it. Plans contain the object that was found.
 from countersign.operations.model.definition import Definition
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.target import Target
+from countersign.operations.model.workloads import ROLLED_OUT
 
 WITH_PODS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "Service")
 """The kinds that can stand for one of their pods."""
-_CANDIDATE_KINDS = ("Deployment", "StatefulSet", "DaemonSet")
 
 
 def kinds_to_search(definition: type[Definition]) -> tuple[str, ...]:
@@ -22,7 +22,7 @@ def kinds_to_search(definition: type[Definition]) -> tuple[str, ...]:
     kinds = definition.kinds or ()
     if "Deployment" not in kinds:
         return ()
-    return (*_CANDIDATE_KINDS, "CronJob") if "CronJob" in kinds else _CANDIDATE_KINDS
+    return (*ROLLED_OUT, "CronJob") if "CronJob" in kinds else ROLLED_OUT
 
 
 def stands_for_pod(definition: type[Definition], target: Target) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.wait import Wait
 

@@ -8,7 +8,10 @@ from pydantic import Field
 from countersign.schema.models import LeanModel, Model
 from countersign.schema.object_key import ObjectKey
 
-WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet")
+ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
+"""The built-in kinds that replace their pods when their template changes, and keep revisions."""
+RESTARTABLE = (*ROLLED_OUT, "Rollout")
+WORKLOADS = (*ROLLED_OUT, "ReplicaSet")
 OF_RELEASES = (*WORKLOADS, "CronJob", "Rollout")
 """The kinds that count as the workloads of a release. The name of a Job usually has its version."""
 FAULT_LIMIT = 128

@@ -6,7 +6,8 @@ from countersign.operations.model.change import Change, sets
 from countersign.operations.model.field_path import Keys
 from countersign.operations.model.first_format import MORE_CHANGES
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.schema.object_key import ObjectKey
 

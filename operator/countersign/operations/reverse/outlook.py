@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from typing import Literal
 
 from countersign.i18n.phrase import Phrase
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.reverse.dependencies import blocking_steps, needed_steps, reversible
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import number, part
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import ApiError, RefusedError, RejectedError
 from countersign.operations.model.change import compact
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CopyReference
@@ -19,7 +19,6 @@ from countersign.operations.model.template_version import is_unobserved
 from countersign.operations.objects.revisions import Revision, revisions, template_of
 from countersign.operations.reverse.edits import Edit, in_object, value_of
 
-WITH_REVISIONS = ("Deployment", "StatefulSet", "DaemonSet")
 _DEFAULT_HISTORY = 10
 
 
@@ -51,9 +50,7 @@ class RevisionValues:
         """Return the key of the revision that has the values of ``live``."""
         try:
             holder = self._holder(await revisions(api, self.target, live), live)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             message = f"The old values could not be saved, so the step did not start: {error}"
             raise RejectedError("Blocked", message) from error
         if holder is not None:

@@ -6,12 +6,18 @@ account writes and reads it. docs/contributing/rules/defenses.md lists who gains
 
 import json
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import (
+    AbsentError,
+    ConflictError,
+    RefusedError,
+    RejectedError,
+)
 from countersign.operations.model.change import compact
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CopyReference
@@ -44,12 +50,9 @@ class SavedValues:
 
     async def check_can_save(self, api: Api, live: JsonObject, name: str, uid: str) -> None:
         """Check with a dry run that the request with this name and UID can save and read a copy."""
-        try:
+        with suppress(ConflictError, AbsentError):
             await api.create(replace(self.path, name=""), self._copy(live, name, uid), dry_run=True)
             await api.get(self.path)
-        except ApiError as error:
-            if not (error.conflict or error.not_found):
-                raise
 
     def has_removed_password(self, before: JsonObject, after: JsonObject) -> bool:
         """Whether the copy would have a password that the object no longer has afterward."""
@@ -64,9 +67,7 @@ class SavedValues:
         wanted = self._copy(live, name, uid)
         try:
             copy = await self._created(api, wanted)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             message = f"The old values could not be saved, so the step did not start: {error}"
             raise RejectedError("Blocked", message) from error
         owners = [owner.get("uid") for owner in listed(copy["metadata"], "ownerReferences")]
@@ -83,9 +84,7 @@ class SavedValues:
         """The edits with their values. Raises ``RejectedError`` if the copy is gone."""
         try:
             copy = await api.get(self.path)
-        except ApiError as error:
-            if not error.not_found:
-                raise
+        except AbsentError:
             copy = None
         if copy is None or copy["metadata"]["uid"] != self.reference.uid:
             message = f"The old values are lost, because {self._described} was deleted or replaced."
@@ -104,23 +103,17 @@ class SavedValues:
 
     async def delete(self, api: Api, request_uid: str) -> None:
         """Delete the copy, but no other ConfigMap that has its name."""
-        try:
+        with suppress(AbsentError):
             metadata = (await api.get(self.path))["metadata"]
             owners = [owner.get("uid") for owner in listed(metadata, "ownerReferences")]
             # After a crash, its UID may not have been recorded.
             if metadata["uid"] == self.reference.uid or owners == [request_uid]:
                 await api.delete(self.path, {"preconditions": {"uid": metadata["uid"]}})
-        except ApiError as error:
-            if not error.not_found:
-                raise
 
     async def _created(self, api: Api, wanted: JsonObject) -> JsonObject:
         """Read the copy, or else create it. A quota that it has filled would reject a creation."""
-        try:
+        with suppress(AbsentError):
             return await api.get(self.path)
-        except ApiError as error:
-            if not error.not_found:
-                raise
         return await api.create(replace(self.path, name=""), wanted)
 
     def _copy(self, live: JsonObject, name: str, uid: str) -> JsonObject:

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from pydantic import Field
 
 from countersign.api.duration import Duration, format_duration
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.policy.facts import PastApproval, RequestFacts, TargetRef
 from countersign.policy.requirement import MAX_HISTORY, Delay, Requirement, Review, with_rules
 from countersign.schema.models import LeanModel, format_seconds, rule, schema

@@ -17,7 +17,8 @@ from countersign.api.step_states import Step
 from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.model.change import HIDDEN, Change, digest_of, is_hidden
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import ObjectReference, Target
 from countersign.operations.objects.differences import EMPTIED
 from countersign.operations.reverse.dependencies import is_created

@@ -17,7 +17,7 @@ from countersign.client.api import Client
 from countersign.client.namespaces import PermissionCache
 from countersign.client.person import Person
 from countersign.cluster.connection import Connection
-from countersign.errors import ApiError
+from countersign.errors import ApiError, ForbiddenError
 from countersign.server import pages
 from countersign.server.authentication.oidc import (
     Challenge,
@@ -242,7 +242,7 @@ class OidcLogin:
         try:
             await Client(self._acting(person, ""), _NAMESPACE).who()
         except ApiError as error:
-            if error.code != HTTPStatus.FORBIDDEN:
+            if not isinstance(error, ForbiddenError):
                 raise LoginError(_NO_ANSWER) from error
             raise LoginError(
                 f"This server may not act as {person.name}. An administrator can allow it with "

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iter
 from countersign.cluster.connection import Call, Connection, pages
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ConflictError
 from countersign.timing.limiter import KeyedLimiter
 
 Data = Mapping[str, str]
@@ -41,9 +41,7 @@ class ConfigMaps:
                 await self.patch(
                     namespace, name, {"metadata": version, "data": dict.fromkeys(same)}
                 )
-            except ApiError as error:
-                if not error.conflict:
-                    raise
+            except ConflictError:
                 live = await self.get(namespace, name)
             else:
                 return
@@ -103,9 +101,7 @@ class Shards:
         async with self._limiter.of(name):
             try:
                 return await self._patch(name, data)
-            except ApiError as error:
-                if not error.not_found:
-                    raise
+            except AbsentError:
                 return await self._create(name, data)
 
     async def drop(self, name: str, keys: Iterable[str]) -> None:
@@ -132,9 +128,7 @@ class Shards:
         body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": dict(data)}
         try:
             await self._config_maps.create(self._namespace, body)
-        except ApiError as error:
-            if not error.conflict:
-                raise
+        except ConflictError:
             return await self._patch(name, data)  # Another writer has just created it.
         return data
 

@@ -6,7 +6,8 @@ The steps are those of ``shown_plan``.
 from enum import IntEnum, auto
 
 from countersign.operations.impact.dangerous_changes import dangers_of_step
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.view.changes.fields import SETTINGS
 from countersign.view.changes.rows import version_marks_of

@@ -4,7 +4,7 @@ The rank is a guess from names and values. It decides what is shown first, and n
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby, pairwise, takewhile
 
@@ -30,6 +30,7 @@ _KEY = re.compile(r"[^\s:=]++(?:\s*+[:=]\s*+|\s++)(?=\S++$)")
 _LIST_SEPARATOR = re.compile(r"[,;&] ?| (?=-)")
 _DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
 _METADATA = ("metadata.labels|annotations", "spec.**.metadata.labels|annotations")
+_VARIABLE = "spec.**.*ontainers.*.env.*"
 SETTINGS = ("data|binaryData|stringData", "**.env.*")
 _AMOUNTS = ("**.replicas|*Replicas|*Seconds|*Limit|*Threshold", "**.resources.*.**")
 _CONNECTION = re.compile(r"(?i)host|url|addr|endpoint|dsn|(?<![a-z])port|auth|tls|ssl|://")
@@ -51,6 +52,8 @@ class FieldHistory:
     values: list[str | None]
     dangers: dict[int, DangerousChange] = field(default_factory=dict)
     is_command: bool = False
+    is_summary: bool = False
+    """Whether it stands for several fields, which only the step shows exactly."""
 
     @property
     def is_image(self) -> bool:
@@ -69,6 +72,34 @@ class FieldHistory:
         if self.values[0] == self.values[-1] or self.is_command:
             return self.values
         return [self.values[index] for index in sorted({0, *self.dangers, len(self.values) - 1})]
+
+
+def with_moved_variables(fields: Sequence[FieldHistory]) -> list[FieldHistory]:
+    """Join the fields of a variable that gets another source. It is neither removed nor added."""
+    groups: dict[FieldPath, list[FieldHistory]] = {}
+    for history in fields:
+        groups.setdefault(history.path.start(_VARIABLE) or history.path, []).append(history)
+    return [*_as_one_if_moved(path, group) for path, group in groups.items()]
+
+
+def _as_one_if_moved(variable: FieldPath, fields: list[FieldHistory]) -> list[FieldHistory]:
+    old = {h.path: h.values[0] for h in fields if h.values[0] and h.values[1:] == [None]}
+    new = {h.path: h.values[1] for h in fields if h.values[-1] and h.values[:-1] == [None]}
+    if not (old and new) or len(old) + len(new) != len(fields):
+        return fields
+    dangers = [*history.dangers.values() for history in fields]
+    worst = {1: max(dangers, key=lambda danger: danger.severity)} if dangers else {}
+    sources = [_source(len(variable), values) for values in (old, new)]
+    return [FieldHistory(variable, [*sources], worst, is_summary=True)]
+
+
+def _source(depth: int, values: Mapping[FieldPath, str | None]) -> str:
+    """Return a variable's value, or its source: ``configMapKeyRef(key=region, name=places)``."""
+    first = next(iter(values))
+    if first[depth:][:1] != ("valueFrom",):
+        return values[first] or ""
+    settings = ", ".join(f"{path[-1]}={value}" for path, value in values.items())
+    return f"{first[depth + 1]}({settings})"
 
 
 def field_name(
@@ -151,6 +182,7 @@ def _field_line(
         field=name,
         is_removal=first is not None and last is None,
         is_exact=values == history.values
+        and not history.is_summary
         and "…" not in name
         and _are_short(values, is_command=is_command),
         old="" if first is None else shown[0],

@@ -16,7 +16,8 @@ from countersign.operations.impact.dangers import RULES
 from countersign.operations.model.change import Change, changes_template, is_hidden
 from countersign.operations.model.field_path import FieldPath, key_text
 from countersign.operations.model.first_format import NEW_OBJECT
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.shown_changes import ShownChanges
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.operations.objects.differences import EMPTIED, LAST_APPLIED
@@ -35,6 +36,7 @@ from countersign.view.changes.fields import (
     field_lines,
     field_name,
     short_value,
+    with_moved_variables,
 )
 from countersign.view.changes.parts import CONTAINERS, PROBES, Part, parts_of
 from countersign.view.changes.rows import (
@@ -434,7 +436,7 @@ def _histories(steps: Sequence[PlanStep], old_values: HiddenValues) -> list[Fiel
             history.dangers.setdefault(len(history.values) - 1, danger)
     accounts = (path for path in fields if path.matches("**.spec.serviceAccountName"))
     aliases = {(*path[:-1], "serviceAccount") for path in accounts}
-    return [history for history in fields.values() if history.path not in aliases]
+    return with_moved_variables([h for h in fields.values() if h.path not in aliases])
 
 
 def _part_line(

@@ -20,7 +20,7 @@ from countersign.operations.model.change import (
 )
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import NEW_OBJECT
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.version_marks import is_version_mark
 from countersign.operations.objects.differences import is_data, unquoted

@@ -10,7 +10,8 @@ from countersign.operations.model.change import Change
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.images import repository_of, split_image
-from countersign.operations.model.plan import Danger, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import Danger, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.shown_changes import (
     Again,

@@ -9,7 +9,7 @@ from countersign.errors import RejectedError
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.model.images import split_image
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.caching import once_per_model
 from countersign.view.changes.shown import again
 

@@ -220,7 +220,7 @@ def _gap_of_good_result(facts: Facts) -> Phrase | None:
     readings, steps = facts.readings, facts.plan.steps
     reported = {steps[reading.step].described for reading in readings.controllers}
     if left := [at for at in facts.change.unverified_steps if steps[at].described not in reported]:
-        if facts.has_one_step or facts.request.is_single_action:  # It has one verdict for all.
+        if facts.has_one_step or not facts.request.reports_each_step:  # It has one verdict for all.
             return Phrase("Nothing shows whether it has taken effect.")
         text = Phrase(
             "Nothing shows whether step {numbers} has taken effect.",
@@ -343,6 +343,6 @@ def _is_worth_reporting(facts: Facts, entry: StepProgress) -> bool:
     """Whether the report of a step that has succeeded adds something to the table."""
     if facts.failure is not None or entry.state != "Succeeded":
         return False
-    if facts.request.is_single_action and not facts.has_one_step:
+    if not facts.request.reports_each_step and not facts.has_one_step:
         return False
     return not entry.verified or (facts.has_one_step and not facts.pods)

@@ -10,6 +10,7 @@ from countersign.api.command_output import CommandOutput
 from countersign.api.conditions import ConditionType
 from countersign.api.outcome import ChangeState, RequestOutcome
 from countersign.api.progress import ExecutionProgress, StepProgress
+from countersign.api.upgrade import has_only_text
 from countersign.api.workloads import Baseline, WorkloadRecord
 from countersign.evidence.results.outcome import ChangeDetails, change_details_of, outcome_of
 from countersign.evidence.results.readings import (
@@ -110,9 +111,7 @@ class Facts:
 
     @property
     def is_stored_as_text(self) -> bool:
-        """Whether its result has no facts but those in its message, as before 0.8.0."""
-        result = self.request.status.result
-        return self.has_ended and (result is None or result.change is None)
+        return self.has_ended and has_only_text(self.request.status.result)
 
     @property
     def has_result_so_far(self) -> bool:

@@ -7,7 +7,7 @@ import pytest
 from countersign.api.phase import Phase
 from countersign.errors import ApiError
 from countersign.lifecycle.approval import used_approvals
-from tests.support.harnesses.reconciler import ReconcilerHarness
+from tests.support.harnesses.reconciler import SCALE, ReconcilerHarness
 from tests.support.objects.builders import (
     START,
     absolute,
@@ -271,3 +271,72 @@ async def test_the_days_of_an_earlier_release_s_request_start_at_the_upgrade():
     harness.clock.advance(seconds=100 * DAY)
     await decided(harness)
     assert await expires_after(harness, 7)
+
+
+# --- A cluster that Git fills again ---------------------------------------------------------------
+
+
+@pytest.mark.parametrize(("days", "phase"), [(0, "Approved"), (1, "Approved"), (2, "Pending")])
+async def test_an_approval_may_be_only_a_day_older_than_its_namespace(days, phase):
+    harness = ReconcilerHarness(signed(request(), from_git()))
+    harness.clock.advance(seconds=days * DAY)
+    harness.reviews.namespace_created = harness.clock.now().isoformat()
+    await decided(harness)
+    assert harness.phase == phase
+    assert ("before the creation of this namespace" in harness.message) == (phase == "Pending")
+
+
+async def automatic(uid, before=None, days=0, action=SCALE, **metadata):
+    """A deployment tool creates a request that a policy approves."""
+    of = request(action=action)
+    fields = {"uid": uid, "annotations": {"meta.helm.sh/release-name": "shop"}} | metadata
+    fields["creation_timestamp"] = START + timedelta(days=days)
+    harness = ReconcilerHarness(
+        of.model_copy(update={"metadata": of.metadata.model_copy(update=fields)})
+    )
+    harness.policies.circumstances = under(policy(autoApprove={"riskAtMost": "high"}))
+    harness.clock.advance(seconds=days * DAY)
+    if before is not None:
+        harness.reviews = before.reviews
+        harness.reconciler = harness.started()
+    await decided(harness)
+    return harness
+
+
+@pytest.mark.parametrize(
+    ("difference", "phase"),
+    [
+        ({}, "Pending"),
+        ({"days": 90}, "Pending"),
+        ({"name": "other"}, "Approved"),
+        ({"action": "kubectl scale deployment/web --replicas=4"}, "Approved"),
+        ({"annotations": {}}, "Approved"),
+        ({"generate_name": "scale-"}, "Approved"),
+    ],
+    ids=str,
+)
+async def test_a_deployment_tool_does_not_run_an_automatic_request_again(difference, phase):
+    first = await automatic("first")
+    second = await automatic("second", first, **difference)
+    assert (first.phase, second.phase) == ("Approved", phase), second.message
+
+
+@pytest.mark.parametrize(("exists", "phase"), [(True, "Pending"), (False, "Approved")])
+async def test_a_full_memory_forgets_only_automatic_requests_that_are_gone(
+    monkeypatch, exists, phase
+):
+    monkeypatch.setattr(used_approvals, "MOST_REMEMBERED", 1)
+    first = await automatic("first")
+    first.reviews.request_names = [first.request.metadata.name] if exists else []
+    second = await automatic("second", first, days=9, name="other")
+    assert second.phase == phase, second.message
+
+
+async def test_the_author_is_recognized_in_another_case():
+    harness = await synced(from_git("dave@example.com"), author="Dave@Example.com")
+    assert (harness.phase, harness.request.status.signed) == (Phase.PENDING, "0/1")
+
+
+async def test_a_password_is_not_kept_by_a_request_that_is_canceled_before_its_plan():
+    harness = await synced(action="kubectl set env deploy/web PASSWORD=hunter2", cancelled=True)
+    assert (harness.phase, harness.request.status.temporary) == (Phase.CANCELLED, "Password")

@@ -18,7 +18,7 @@ from countersign.lifecycle.execution import status as execution_status
 from countersign.lifecycle.execution.status import Ending, milliseconds
 from countersign.lifecycle.followups.task_status import with_results
 from countersign.lifecycle.followups.tasks import with_tasks
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.parsing import parse
 from countersign.policy.assessment import assess

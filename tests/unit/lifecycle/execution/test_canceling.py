@@ -6,7 +6,7 @@ import pytest
 
 from countersign.api.conditions import ConditionType
 from countersign.api.phase import Phase
-from countersign.lifecycle.execution.engine import interruption
+from countersign.lifecycle.execution.context import interruption
 from countersign.timing.stopping import Stop
 from countersign.view.offers import advised_undo
 from tests.support.fakes.api_server import unavailable

@@ -10,7 +10,9 @@ import pytest
 from countersign.api.causes import CANCELLATIONS, Cause, response_to
 from countersign.evidence.judging import reader
 from countersign.lifecycle.execution.rollback import recovery
-from countersign.operations.model.plan import SEQUENCE_FORMAT, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import SEQUENCE_FORMAT
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.safeguards import Safeguards
 from countersign.timing.stopping import Stop
 from countersign.view.offers import KEEP, ROLL_BACK, offers

@@ -1,11 +1,13 @@
 """What becomes of a request that has no option and no policy, on virtual time."""
 
 import asyncio
+import json
 from math import inf
 
 import pytest
 
 from countersign.schema.models import format_seconds
+from countersign.schema.object_key import ObjectKey
 from countersign.view.offers import KEEP, ROLL_BACK, Permissions, offers
 from countersign.view.request import view_of
 from tests.support.cluster.steps import smoke
@@ -120,7 +122,7 @@ async def test_a_workload_beyond_the_observed_ones_counts_if_it_loses_all_pods(i
         body = pod(name, owner=owner) | {"spec": spec}
         body["metadata"]["creationTimestamp"] = "2026-01-01T00:00:00Z"
         body["status"] = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-        paths[f"StatefulSet shop/{name}"] = cluster.put(live), cluster.put(body)
+        paths[ObjectKey("shop", "StatefulSet", name)] = cluster.put(live), cluster.put(body)
     await harness.approve()
     [last] = (e.name for e in harness.request.status.plan.steps[0].affects if e.unobserved)
 
@@ -193,3 +195,46 @@ async def test_only_keeping_stops_a_running_rollback(keep, phase):
         await harness.pass_time(0.5)
     await decide(harness, cancelled=True, cancelled_by="alice", keep=keep)
     assert harness.phase == phase
+
+
+@pytest.mark.parametrize(("also", "is_quick"), [({}, True), ({"image": NEW_IMAGE}, False)])
+@in_virtual_time
+async def test_only_a_change_of_nothing_but_probes_gets_no_time_for_a_migration(also, is_quick):
+    web = Workload(2, new=Behavior(ready_after=inf), change="none", kind="Recreate")
+    harness = await proposed(Timeline("", (), web, then="sleep 1"))
+    container = {"name": "main", "readinessProbe": {"tcpSocket": {"port": 9}}} | also
+    patch = json.dumps({"spec": {"template": {"spec": {"containers": [container]}}}})
+    harness.propose([f"kubectl patch deployment/web -p '{patch}'"], rollbackOnFailure=None)
+    await harness.approve()
+    await harness.execute()
+    assert harness.verdict == ROLLED_BACK, harness.message
+    assert (harness.record.rolled_back <= 75) == is_quick, harness.record.rolled_back
+
+
+@in_virtual_time
+async def test_a_failed_request_notices_that_its_workload_has_recovered():
+    harness = await executed(
+        Workload(2, new=Behavior(ready_after=420), kind="Recreate"), choice=False
+    )
+    assert harness.request.status.outcome.health == "Failing", harness.message
+    at_the_end = harness.message
+    await harness.follow_up()
+    status = harness.request.status
+    assert (status.outcome.health, status.result.health) == ("Unknown", "Failing")
+    assert status.message != at_the_end
+
+
+@in_virtual_time
+async def test_a_new_image_needs_few_calls_and_few_writes_of_its_status():
+    harness = await proposed(Timeline("", (), Workload(1, new=Behavior(ready_after=0), shutdown=0)))
+    harness.propose([step.action for step in harness.request.spec.steps], rollbackOnFailure=None)
+    harness.cluster.calls.clear()
+    harness.status_writer.saved.clear()
+    await harness.reconcile()
+    assert harness.request.status.plan.safeguards.rollback_by_default
+    assert len(harness.cluster.calls) <= 8
+    harness.sign("alice")
+    await harness.reconcile()
+    await harness.execute()
+    assert harness.verdict == VERIFIED
+    assert len(harness.status_writer.saved) <= 7

@@ -12,7 +12,7 @@ import pytest
 from countersign.client.records import audit
 from countersign.i18n.language import Language, Locale
 from countersign.incidents.knowledge import execution_record
-from countersign.lifecycle.execution.engine import interruption
+from countersign.lifecycle.execution.context import interruption
 from countersign.timing.stopping import Stop
 from countersign.view.offers import ROLL_BACK, Permissions, offers
 from countersign.view.result.build import result_of

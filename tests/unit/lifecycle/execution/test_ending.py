@@ -10,7 +10,7 @@ from countersign.i18n.language import Language, Locale
 from countersign.lifecycle.execution import status
 from countersign.lifecycle.execution.ending import ending_of
 from countersign.lifecycle.execution.journal import Journal
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.view.result.build import result_of
 from countersign.view.result.message import result_text
 from tests.support.for_each import for_each

@@ -323,7 +323,7 @@ async def test_a_later_action_that_has_not_recorded_its_write_is_known_by_its_st
     second.request = builders.request(name="second", uid="uid-of-second", action=LESS_DEBUG)
     await second.approve()
     before_its_write = second.request
-    assert before_its_write.is_single_action
+    assert not before_its_write.reports_each_step
     await second.execute()
     own, live = first.request, first.cluster.objects[first.path]
     [step] = own.status.plan.steps

@@ -12,7 +12,7 @@ from countersign.operations.exec import ExecParameters
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import MAX_TARGETS
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.model.target import Target
 from tests.support.fakes.api_server import conflict, unavailable
 from tests.support.harnesses.operation import pod

@@ -694,3 +694,13 @@ async def test_an_event_that_cannot_be_posted_does_not_affect_the_request(what: 
     assert harness.phase is Phase.SUCCEEDED
     assert harness.condition("Recorded") == "True/Recorded"
     assert ("failed effect", "event") in harness.meter.counted
+
+
+@pytest.mark.parametrize(("end", "is_resolved"), [({}, False), ({"endsAt": after(-1)}, True)])
+@in_virtual_time
+async def test_a_repair_does_not_resolve_an_incident_while_another_target_fires(end, is_resolved):
+    alerts = [{"labels": {"app": "web"}}, {"labels": {"app": "cart"}} | end]
+    harness = await executed(incident(signals=alerts))
+    await to_the_end(harness)
+    assert (the_incident(harness).phase is IncidentPhase.RESOLVED) == is_resolved
+    assert [done.uid for done in the_incident(harness).status.dispositions] == [UID]

@@ -23,7 +23,13 @@ NODE_FILES = {"name": "data", "hostPath": {"path": "/data"}}
 
 
 async def planned(
-    *actions, kind="Deployment", volume=None, mount=frozendict(), policies=(), **spec
+    *actions,
+    kind="Deployment",
+    volume=None,
+    mount=frozendict(),
+    policies=(),
+    paused=False,
+    **spec,
 ):
     steps = [{"action": f"kubectl {action}"} for action in actions]
     given = {"action": None, "steps": steps} if len(steps) > 1 else steps[0]
@@ -31,6 +37,7 @@ async def planned(
     PodController(harness, kind, MODE="old")
     harness.cluster.put(config_map("notes", pool="5"))
     harness.cluster.put({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-1"}})
+    harness.cluster.objects[harness.path]["spec"]["paused"] = paused
     if volume:
         pod = harness.cluster.objects[harness.path]["spec"]["template"]["spec"]
         pod["volumes"], pod["containers"][0]["volumeMounts"] = [volume], [MOUNT | mount]
@@ -149,3 +156,9 @@ async def test_the_default_brings_in_no_other_policy():
     assert (
         await planned(patch, ENV, **given, rollbackOnFailure=True)
     ).status.required_signatures == 3
+
+
+@in_virtual_time
+async def test_one_step_without_a_reverse_rules_out_the_default():
+    request = await planned(ENV, "rollout resume deployment/web", paused=True)
+    assert (obstacle(request), request.status.plan.no_rollback.step) == ("NoReverse", 1)

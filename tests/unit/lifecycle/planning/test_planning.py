@@ -16,7 +16,7 @@ from countersign.lifecycle.planning.dry_runs.actions import parse_operations
 from countersign.lifecycle.planning.planner import Planner
 from countersign.operations.label import LabelParameters
 from countersign.operations.model.operation import OPERATIONS
-from countersign.operations.model.plan import plan_digest
+from countersign.operations.model.plan_digest import plan_digest
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.target import Target
 from countersign.operations.patch import PatchParameters

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.target import Target
 from tests.support.fakes.api_server import LostResponse, conflict
@@ -27,7 +27,7 @@ async def test_planning_gives_up_on_an_object_that_keeps_changing() -> None:
     harness.cluster.faults["dry-run"].extend([conflict()] * 5)
     with pytest.raises(ApiError, match="keeps changing") as error:
         await harness.plan()
-    assert error.value.conflict
+    assert isinstance(error.value, ConflictError)
     assert harness.cluster.count("dry-run") == 5
 
 
@@ -35,7 +35,7 @@ async def test_a_missing_object_is_not_created() -> None:
     target = Target(kind="Deployment", name="absent", namespace="shop")
     with pytest.raises(ApiError) as error:
         await PatchHarness().plan(patch({"spec": {"replicas": 5}}, target=target))
-    assert error.value.not_found
+    assert isinstance(error.value, AbsentError)
 
 
 async def test_our_own_objects_are_not_patched_by_requests() -> None:
@@ -163,5 +163,5 @@ async def test_a_deleted_target_is_not_found() -> None:
     harness.cluster.vanish(harness.path)
     with pytest.raises(ApiError) as error:
         await harness.execute(step)
-    assert error.value.not_found
+    assert isinstance(error.value, AbsentError)
     assert step.operation.gone(step.planned).state == "deleted"

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import ApiError, ConflictError, RejectedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.outcome import StepContext, Trace
@@ -124,7 +124,7 @@ async def test_a_target_that_changes_between_read_and_dry_run_is_read_again() ->
     harness.cluster.faults["dry-run"].extend([conflict()] * 2)
     with pytest.raises(ApiError, match="keeps changing") as caught:
         await SCALE.plan(harness.api)
-    assert caught.value.conflict
+    assert isinstance(caught.value, ConflictError)
 
 
 # --- Execution ------------------------------------------------------------------------------------

@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.kinds import BUILT_IN
 from countersign.operations.model.change import Change
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import MeasuredRadius
 from countersign.operations.model.risk import Risk, effective
 from countersign.operations.objects.hiding import differences
 from tests.support.for_each import for_each

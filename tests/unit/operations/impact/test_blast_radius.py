@@ -11,13 +11,10 @@ from countersign.cluster.interface import Api, ObjectPath
 from countersign.errors import ApiError
 from countersign.operations.impact.blast_radius import measure
 from countersign.operations.model.change import Change
+from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import (
-    MAX_NAMES,
-    VALUE_LIMIT,
-    MeasuredRadius,
-    ObjectReference,
-)
+from countersign.operations.model.plan_format import MAX_NAMES, VALUE_LIMIT
+from countersign.operations.model.target import ObjectReference
 from tests.support.fakes.api_server.selectors import fields_match
 from tests.support.for_each import for_each
 

@@ -11,7 +11,7 @@ from countersign.operations.impact.changed_field import ChangedField
 from countersign.operations.impact.dangers import RULES
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import Danger
+from countersign.operations.model.plan_step import Danger
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.differences import ABSENT
 from countersign.view.request import view_of

@@ -10,7 +10,9 @@ from countersign.api.phase import Phase
 from countersign.cluster.kinds import Resource
 from countersign.i18n.language import Language, Locale
 from countersign.operations.impact.target_state import state_of
-from countersign.operations.model.plan import MAX_NAMES, MeasuredRadius, Plan
+from countersign.operations.model.measured_radius import MeasuredRadius
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_NAMES
 from countersign.operations.model.target import Target
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import cron_job, pod

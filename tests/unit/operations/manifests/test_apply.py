@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, ApiError, RejectedError, StaleError
 from countersign.operations.apply import Apply, ApplyParameters
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.first_format import MAX_CHANGES
@@ -250,7 +250,7 @@ async def test_an_object_that_is_gone_is_not_made_again() -> None:
     harness.cluster.vanish(PATH)
     with pytest.raises(ApiError) as error:
         await harness.execute(step)
-    assert error.value.not_found
+    assert isinstance(error.value, AbsentError)
     assert harness.cluster.objects == {}
 
 

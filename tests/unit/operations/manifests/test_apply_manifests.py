@@ -8,7 +8,7 @@ import pytest
 from countersign.errors import RejectedError
 from countersign.operations.apply import LAST_APPLIED, ApplyParameters, read_manifest
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.model.plan import MAX_STEPS
+from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.model.target import Target
 from countersign.text.files import MANIFEST_LIMIT
 from tests.support.for_each import for_each

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from countersign.operations.model.change import Change, digest_of
-from countersign.operations.model.plan import plan_digest
+from countersign.operations.model.plan_digest import plan_digest
 from tests.support.objects.builders import TARGET_UID, operation, step
 from tests.support.properties import examples
 

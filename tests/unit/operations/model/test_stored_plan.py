@@ -5,7 +5,7 @@ from pathlib import Path
 import yaml
 
 from countersign.operations.model.change import digest_of_changes
-from countersign.operations.model.plan import plan_digest
+from countersign.operations.model.plan_digest import plan_digest
 from countersign.operations.model.safeguards import Safeguards
 from tests.support.objects.builders import request
 

@@ -56,6 +56,7 @@ SECRETS = {
     "-----BEGIN OPENSSH PRIVATE KEY-----\nb3BlbnNza\nAAAA-A==\n-----END OPENSSH PRIVATE KEY-----": "-----BEGIN OPENSSH PRIVATE KEY-----(hidden)-----END OPENSSH PRIVATE KEY-----",
     "level=info token=hunter2 msg=ok": "level=info token=(hidden) msg=ok",
     "DB_PASSWORD_REPLICA=changeme psql": "DB_PASSWORD_REPLICA=(hidden) psql",
+    "['password' => 'hunter2']": "['password' => (hidden)]",
     "PASSWORD2=hunter2": "PASSWORD2=(hidden)",
     "API_KEY_PROD=hunter2": "API_KEY_PROD=(hidden)",
     '{"clientSecretOld": "hunter2"}': '{"clientSecretOld": (hidden)}',

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, ApiError, RejectedError, StaleError
 from countersign.operations.bases.delete_operation import TRIES
 from countersign.operations.delete_pod import DeletePodParameters
 from tests.support.fakes.api_server import LostResponse, conflict, forbidden, not_found, unavailable
@@ -282,5 +282,5 @@ async def test_a_404_on_planning_is_passed_on() -> None:
     harness.cluster.vanish(harness.path)
     with pytest.raises(ApiError) as caught:
         await harness.plan()
-    assert caught.value.not_found
-    assert not_found().not_found
+    assert isinstance(caught.value, AbsentError)
+    assert isinstance(not_found(), AbsentError)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, ApiError, RejectedError, StaleError
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.drain_node import DrainNodeParameters
 from countersign.operations.model.operation import Polled
@@ -338,7 +338,7 @@ async def test_the_plan_is_stale_if_the_node_is_gone_or_replaced() -> None:
     harness.cluster.vanish(harness.path)
     with pytest.raises(ApiError) as gone:
         await harness.execute(harness.step)
-    assert gone.value.not_found
+    assert isinstance(gone.value, AbsentError)
     assert (await harness.round()).state == "degraded"
     assert harness.left == 1
 

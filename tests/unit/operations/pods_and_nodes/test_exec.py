@@ -8,7 +8,7 @@ import pytest
 from countersign.cluster.interface import OUTPUT_LIMIT, CommandResult, JsonObject
 from countersign.errors import ApiError, RejectedError, StaleError
 from countersign.operations.exec import Exec, ExecParameters
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from tests.support.fakes.api_server import EXECUTOR, LostResponse, forbidden, not_found, unavailable
 from tests.support.for_each import for_each
 from tests.support.harnesses.operation import OperationHarness, on, pod, recreated

@@ -77,7 +77,7 @@ class ProgressLog:
         self._needed = needed
 
     def _report_steps(self, request: ApprovalRequest) -> None:
-        steps = () if request.is_single_action else tuple(step_views(request))
+        steps = tuple(step_views(request)) if request.reports_each_step else ()
         for step in steps if len(steps) > 1 else ():
             status = step.status
             if status is None or status.tone == "busy" or status.state == "Waiting":

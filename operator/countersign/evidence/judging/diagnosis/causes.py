@@ -29,7 +29,7 @@ from countersign.evidence.pods.symptoms import (
     symptom,
 )
 from countersign.operations.model.affected_pods import PodSearch
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import WORKLOADS
 from countersign.schema.object_key import ObjectKey
 

@@ -8,7 +8,7 @@ from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import has_condition
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import path_of
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.job_pods import last_pod_of, telling_container
 from countersign.schema.notices import Notice
 from countersign.schema.object_key import ObjectKey

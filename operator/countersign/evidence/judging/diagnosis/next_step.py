@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 
 from countersign.operations.model.operation import Operation, Polled
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.rollback_rollout import rollback_of
 from countersign.parsing.render import render
 from countersign.schema.notices import Notice, sentence

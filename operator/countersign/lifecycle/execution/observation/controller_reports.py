@@ -28,7 +28,7 @@ from countersign.operations.impact.controlled_objects import (
     is_meant_to_stay,
     needs_report,
 )
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip

@@ -10,7 +10,7 @@ from countersign.evidence.results.readings import readings_of
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.observation.poll_targets import TargetPoll
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.text.untrusted import clip
 
 EARLY_FINISH_POLICY = "countersign-keeping"

@@ -21,7 +21,7 @@ from countersign.lifecycle.execution.later_requests import LaterRequests
 from countersign.lifecycle.execution.observation.health_watch import new_evidence
 from countersign.operations.impact.affected_workloads import workload_of
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_NAMES
+from countersign.operations.model.plan_format import MAX_NAMES
 
 LONGEST_WAIT = timedelta(hours=1)
 """For how long a request waits for later ones, from the start of its first wait."""
@@ -99,7 +99,7 @@ def _wait_for(journal: Journal, later: ApprovalRequest, index: int) -> bool:
     running = tuple(dict.fromkeys((*wait.running, name)))
     is_used_up = now >= wait.since + LONGEST_WAIT or len(running) + len(wait.ended) > MAX_NAMES
     has_ended = later.phase.terminal or name in wait.ended
-    if journal.request.is_single_action or has_ended or is_used_up:
+    if not journal.request.reports_each_step or has_ended or is_used_up:
         return False
     steps = tuple(sorted({*wait.steps, index}))
     journal.update(later_requests=wait.model_copy(update={"running": running, "steps": steps}))

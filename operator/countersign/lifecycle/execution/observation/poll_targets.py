@@ -48,7 +48,7 @@ from countersign.operations.impact.affected_workloads import (
     untouched_workloads,
 )
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, VALUE_LIMIT
+from countersign.operations.model.plan_format import MAX_AFFECTED, MAX_NAMES, VALUE_LIMIT
 from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip
 

@@ -9,7 +9,7 @@ from copy import deepcopy
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, PatchType
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import ApiError, ConflictError, RejectedError
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
@@ -87,8 +87,8 @@ async def _release(api: Api, target: ObjectReference, changes: Sequence[Change],
         own = {"managedFields": entries, "resourceVersion": live["metadata"]["resourceVersion"]}
         try:  # An apply would delete the fields that it no longer lists.
             await api.patch(path, {"metadata": own}, form=PatchType.MERGE)
-        except ApiError as error:
-            if not (error.conflict and tries_left):
+        except ConflictError:
+            if not tries_left:
                 raise
         else:
             return

@@ -36,7 +36,7 @@ from countersign.lifecycle.execution.watch.loop import watch
 from countersign.lifecycle.execution.watch.stages import Stage
 from countersign.operations.impact.affected_workloads import existing_workloads, workload_of
 from countersign.operations.model.outcome import Progress
-from countersign.operations.model.plan import MAX_NAMES, VALUE_LIMIT
+from countersign.operations.model.plan_format import MAX_NAMES, VALUE_LIMIT
 from countersign.parsing.render import render
 from countersign.schema.object_key import ObjectKey
 from countersign.text.untrusted import clip

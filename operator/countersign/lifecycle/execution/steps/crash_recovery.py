@@ -10,7 +10,7 @@ from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.journal import Journal
 from countersign.operations.bases.stamp import is_stamped, path_of, stamps_on
 from countersign.operations.model.outcome import Trace
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.fields import owners
 from countersign.schema.models import format_seconds
 

@@ -3,7 +3,7 @@
 import structlog
 
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import RefusedError, RejectedError
 from countersign.lifecycle.execution import messages
 from countersign.lifecycle.execution.actions import StepRef
 from countersign.lifecycle.execution.context import Execution
@@ -47,9 +47,7 @@ async def delete_saved_passwords(execution: Execution) -> None:
             continue
         try:
             await saved.delete(step.api, journal.request.metadata.uid)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             log.warning("failed to delete saved values", error=str(error))
         else:
             step.note(copy_uid=None)

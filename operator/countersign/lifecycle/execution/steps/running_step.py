@@ -11,7 +11,7 @@ from countersign.lifecycle.execution.context import Execution
 from countersign.lifecycle.execution.journal import Journal
 from countersign.lifecycle.execution.rollback_order import is_verified
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 
 
 @dataclass(frozen=True)

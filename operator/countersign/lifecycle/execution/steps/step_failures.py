@@ -23,7 +23,7 @@ from countersign.lifecycle.execution.observation.other_writers import read_if_re
 from countersign.lifecycle.execution.status import retry_delay
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
 from countersign.lifecycle.execution.steps.running_step import RunningStep
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.schema.notices import CHECK_TARGET, Notice
 from countersign.text.untrusted import clip_words
 

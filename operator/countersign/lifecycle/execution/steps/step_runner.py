@@ -54,7 +54,8 @@ from countersign.operations.bases import pod_test
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.affected_workloads import affected_by
 from countersign.operations.model.outcome import Outcome, Progress
-from countersign.operations.model.plan import VALUE_LIMIT, PlanStep
+from countersign.operations.model.plan_format import VALUE_LIMIT
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.output import labelled
 from countersign.text.untrusted import clip
 from countersign.timing.stopping import StoppedError, unless_stopped

@@ -10,7 +10,7 @@ from dataclasses import replace
 from countersign.cluster.interface import Cluster, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pods import Pod
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError
 from countersign.evidence.pods.blocking_pods import blocking_pods
 from countersign.evidence.pods.pod_state import is_starting
 from countersign.lifecycle.execution.actions import StepRef
@@ -31,10 +31,8 @@ async def delete_stuck_pod(cluster: Cluster, journal: Journal, pod: Pod) -> bool
     path = ObjectPath("v1", "pods", pod.namespace, pod.name)
     try:
         await cluster.acting_as(account).delete(path, {"preconditions": preconditions})
-    except ApiError as error:
-        if error.conflict or error.not_found:
-            return False
-        raise
+    except ConflictError, AbsentError:
+        return False
     return True
 
 

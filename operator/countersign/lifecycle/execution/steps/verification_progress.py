@@ -61,7 +61,8 @@ async def _report(
     If there is no progress for some time, the message also gives the reason. Once the status
     records the change, another process can resume the verification.
     """
-    await asyncio.sleep(_REPORT_AFTER)
+    # A journal that is written ahead has just said that the verification begins.
+    await asyncio.sleep(_PROGRESS_SECONDS if journal.writes_ahead else _REPORT_AFTER)
     clock, written = journal.clock, None
     progressed, seen, state = clock.now(), verifier.seen, verifier.seen
     while True:

@@ -21,7 +21,7 @@ from countersign.lifecycle.execution.observation.url_watch import may_be_down_on
 from countersign.lifecycle.execution.watch.decision import Done, Interruption
 from countersign.lifecycle.execution.watch.loop import Sources, watch
 from countersign.lifecycle.execution.watch.stages import Stage
-from countersign.operations.model.plan import VALUE_LIMIT
+from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.wait import Wait
 from countersign.schema.models import format_seconds
 from countersign.text.untrusted import clip

@@ -8,13 +8,13 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.metadata import name_of
 from countersign.cluster.server_warnings import collected_warnings
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import ApiError, ConflictError, RejectedError, is_transient
 from countersign.lifecycle.api_errors import explanation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.impact.target_state import state_of
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import MAX_STEPS, SERVER_WARNING_LIMIT
+from countersign.operations.model.plan_format import MAX_STEPS, SERVER_WARNING_LIMIT
 from countersign.operations.model.target import ALL, Target
 from countersign.operations.objects.secrets import without_secrets
 from countersign.schema.models import is_our_group
@@ -107,7 +107,7 @@ async def dry_run(request: ApprovalRequest, operation: Operation, api: Api) -> D
             )
         except (ApiError, RejectedError) as error:
             # A controller may write the target between our read and our dry run.
-            conflict = isinstance(error, ApiError) and error.conflict
+            conflict = isinstance(error, ConflictError)
             if not (conflict and error.reason == "Conflict") or attempts == _DRY_RUN_ATTEMPTS:
                 raise explained(request, operation, error) from error
         attempts += 1

@@ -1,6 +1,7 @@
 """Finds out whether others depend on an object that a rollback or an undo would delete."""
 
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
 from datetime import datetime
 from itertools import product
 
@@ -9,16 +10,15 @@ from countersign.cluster.metadata import key_of, name_of
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import POD_SPECS, references, required_config_maps
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.evidence.pods.pod_state import is_created_since
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.affected_pods import USED_BY_PODS
 from countersign.operations.model.operation import Operation
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.schema.object_key import ObjectKey
 
-_WITH_TEMPLATES = dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet"), "apps/v1") | {
-    "CronJob": "batch/v1"
-}
+_WITH_TEMPLATES = dict.fromkeys(ROLLED_OUT, "apps/v1") | {"CronJob": "batch/v1"}
 
 
 class UsersOutsideUndo:
@@ -41,9 +41,7 @@ class UsersOutsideUndo:
             return None
         try:
             live = await self._api.get(await path_of(self._api, target))
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError:
             return None  # The dry run reports it.
         if target.namespace not in self._needs:
             self._needs[target.namespace] = await self._needs_in(target.namespace)
@@ -55,14 +53,11 @@ class UsersOutsideUndo:
         needs: dict[tuple[str, str], ObjectKey] = {}
         for kind, api_version in _WITH_TEMPLATES.items():
             path = ObjectPath(api_version, f"{kind.lower()}s", namespace)
-            try:
+            with suppress(RefusedError):
                 async for workload in self._api.select(path):
                     name = key_of(kind, workload)
                     if name not in self._planned:
                         needs |= dict.fromkeys(_needed_by(workload), name)
-            except ApiError as error:
-                if is_transient(error):
-                    raise
         return needs
 
 
@@ -89,8 +84,6 @@ async def new_user(api: Api, live: JsonObject, planned: Collection[ObjectKey]) -
 
     try:
         users = await list_pods(api, namespace, fields=NOT_ENDED, keep=is_new_user)
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError:
         return None
     return users[0].workload_key if users else None

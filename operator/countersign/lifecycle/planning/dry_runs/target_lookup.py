@@ -7,7 +7,7 @@ digest see the object that is acted on.
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api
 from countersign.cluster.pods import Pod, selected_pods
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import AbsentError, RefusedError, RejectedError
 from countersign.lifecycle.api_errors import explanation
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.lookup import kinds_to_search, needs_lookup
@@ -25,9 +25,7 @@ async def look_up(request: ApprovalRequest, operation: Operation, api: Api) -> O
     target = operation.one
     try:
         found = await (_pod_of(target, api) if target.kind else _find_workload(operation, api))
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError as error:
         # The advice depends on a kind, and the built-in roles cover all workloads or none.
         named = operation.on(target.of_kind(target.kind or "Deployment"))
         raise RejectedError(*explanation(request, named, error)) from error
@@ -67,10 +65,8 @@ async def _exists(target: Target, api: Api) -> bool:
     """Whether the target exists in the cluster. Raises ``ApiError`` if it cannot be read."""
     try:
         await api.get(await path_of(api, target))
-    except ApiError as error:
-        if error.not_found:
-            return False
-        raise
+    except AbsentError:
+        return False
     return True
 
 

@@ -6,7 +6,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import part, selects
 from countersign.cluster.pods import Pod, selected_pods
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.evidence.pods.services import (
     has_selector,
     reaches,
@@ -38,9 +38,7 @@ async def affected_services(
                 Affected(name=name, how="Traffic", endpoints=await _endpoints(api, drafts, index))
             ]
         return await _abandoned_services(api, view, draft)
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError:
         return [Affected(name=name, how="Traffic", unobserved="Unreadable")] if is_service else []
 
 

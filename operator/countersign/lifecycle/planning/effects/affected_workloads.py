@@ -9,7 +9,7 @@ from countersign.cluster.interface import Api, ObjectPath
 from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import has_condition
 from countersign.cluster.pods import Pod, shared_selector
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.evidence.judging.reader import Evidence
 from countersign.evidence.pods.baseline import Snapshot
 from countersign.evidence.pods.blocking_pods import gets_template, waits_for_ready_pods
@@ -21,7 +21,9 @@ from countersign.operations.impact.blast_radius import FoundPods, Impact
 from countersign.operations.impact.restarts import affected_by
 from countersign.operations.model.affected_pods import continued_rollout
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import MAX_AFFECTED, MAX_NAMES, Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_AFFECTED, MAX_NAMES
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import (
     LABELS_LIMIT,
     MAX_LISTED,
@@ -131,9 +133,7 @@ async def _blocked_by_quota(api: Api, step: PlanStep) -> list[Affected]:
             async for live in api.select(ObjectPath("apps/v1", "deployments", target.namespace))
             if has_condition(live, "ReplicaFailure")
         ]
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError:
         return []
 
 

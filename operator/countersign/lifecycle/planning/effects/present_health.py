@@ -13,7 +13,7 @@ from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.metadata import is_leaving
 from countersign.cluster.objects import part, selects, strings
 from countersign.cluster.pods import selected_pods
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import RefusedError, RejectedError
 from countersign.evidence.checks.controllers import MissingPermissionError, health_of, read_report
 from countersign.evidence.judging.reader import Evidence
 from countersign.evidence.pods.neighbors import still_down
@@ -28,7 +28,9 @@ from countersign.operations.impact.controlled_objects import (
     reports_its_health,
 )
 from countersign.operations.impact.pods.templates import PodTemplate
-from countersign.operations.model.plan import VALUE_LIMIT, Plan, PlanStep, PresentHealth
+from countersign.operations.model.plan import Plan, PresentHealth
+from countersign.operations.model.plan_format import VALUE_LIMIT
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.workloads import Affected
 from countersign.operations.objects.conventions import job_progress
 from countersign.operations.objects.rollout_status import (
@@ -61,9 +63,7 @@ async def with_present_health(
     for step, live in _existing_objects(plan, drafts):
         try:
             findings += filter(None, [await reader.finding(step, live)])
-        except (ApiError, RejectedError, MissingPermissionError) as error:
-            if is_transient(error):
-                raise
+        except RefusedError, RejectedError, MissingPermissionError:
             findings.append((Health.UNKNOWN, f"The state of {step.described} cannot be read."))
     records = reader.evidence.records
     counted = present_healths(list(records.values()), plan)

@@ -10,7 +10,7 @@ from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import has_condition, listed, part, strings
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs.earlier_steps import changing
 from countersign.lifecycle.planning.effects.predecessors import changes_since
@@ -19,7 +19,8 @@ from countersign.operations.model.change import Change, compact, is_hidden
 from countersign.operations.model.field_path import Element, FieldPath
 from countersign.operations.model.images import repository_of
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import VALUE_LIMIT, Danger, PlanStep
+from countersign.operations.model.plan_format import VALUE_LIMIT
+from countersign.operations.model.plan_step import Danger, PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.model.shown_changes import (
     MAX_SHOWN,
@@ -179,9 +180,7 @@ async def _in_place_of_another(
         return None
     try:
         old = await api.get(ObjectPath("v1", "configmaps", namespace, replaced.pop()))
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError:
         return None
     metadata = old["metadata"]
     version = str(metadata.get("resourceVersion"))

@@ -1,14 +1,14 @@
 """Warns if a plan would end the holds of other requests, or be defeated by them."""
 
 from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Cluster, JsonObject
 from countersign.cluster.objects import listed, part
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, ForbiddenError, RejectedError
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.lifecycle.planning.holds.own_hold import (
     ChangedObject,
@@ -21,7 +21,7 @@ from countersign.operations.bases.stamp import path_of
 from countersign.operations.holds.marks import HeldField, holds_on
 from countersign.operations.holds.values import keys_of
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import ObjectReference
 from countersign.schema.notices import Notice
 from countersign.text.suggestions import suggested
@@ -105,11 +105,8 @@ class OtherHolds:
         """List the requests in these namespaces that may currently hold an object."""
         requests: list[ApprovalRequest] = []
         for namespace in sorted(filter(None, namespaces)):
-            try:
+            with suppress(ForbiddenError):  # The operator serves only some namespaces.
                 requests += await self.repository.incomplete_requests(namespace)
-            except ApiError as error:
-                if error.code != HTTPStatus.FORBIDDEN:  # The operator serves only some namespaces.
-                    raise
         return [request for request in requests if request.may_hold]
 
     async def _held_steps(
@@ -125,7 +122,7 @@ class OtherHolds:
                 try:
                     live = await api.get(await path_of(api, step.target))
                 except (ApiError, RejectedError) as error:
-                    is_held = not (isinstance(error, ApiError) and error.not_found)
+                    is_held = not isinstance(error, AbsentError)
                 else:
                     is_held = holding.metadata.uid in holds_on(live, now)
                 if is_held:

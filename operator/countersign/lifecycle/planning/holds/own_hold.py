@@ -26,7 +26,7 @@ from countersign.operations.holds.selection import (
 )
 from countersign.operations.impact.overwriting import Caution
 from countersign.operations.model.field_path import Keys
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import FUTURE_UID, ObjectReference
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.gitops import ARGO_CD

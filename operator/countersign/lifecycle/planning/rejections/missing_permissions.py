@@ -13,7 +13,14 @@ from countersign.cluster.access import account_may
 from countersign.cluster.interface import Api, Cluster, JsonObject, ObjectPath
 from countersign.cluster.kinds import BUILT_IN, Resource, resource_name
 from countersign.cluster.objects import allowed_operations, listed
-from countersign.errors import ApiError, NoAccountError, RejectedError, is_transient
+from countersign.errors import (
+    AbsentError,
+    ApiError,
+    NoAccountError,
+    RefusedError,
+    RejectedError,
+    is_transient,
+)
 from countersign.lifecycle.planning.steps.action_planner import Wanted
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.grants.grants import Grants, ResourceGrant, is_managed_by_helm
@@ -283,10 +290,8 @@ class _MissingGrants:
         )
         try:
             await self._api.get(path)
-        except ApiError as error:
-            if is_transient(error):
-                raise
-            return True if error.not_found else None
+        except RefusedError as error:
+            return True if isinstance(error, AbsentError) else None
         return False
 
     async def _has_permissions(self, permissions: Iterable[_Permission]) -> bool:

@@ -14,7 +14,7 @@ from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dry_runs.dry_run import dry_run
 from countersign.operations.bases.simulation import Simulation
 from countersign.operations.grants.limits import is_own_object
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.policy.approval_policy import ParsedPolicy
 from countersign.schema.resources import PROTECTION_LABEL, WRITERS_ANNOTATION
 

@@ -16,7 +16,8 @@ from countersign.operations.impact.affected_workloads import (
 )
 from countersign.operations.model.no_rollback import DETAIL_LIMIT, NoRollback, Obstacle
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.reverse.outlook import steps_without_rollback
 from countersign.schema.notices import Notice
 from countersign.text.untrusted import clip

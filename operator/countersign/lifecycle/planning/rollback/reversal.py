@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 
 from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.objects import part
-from countersign.errors import ApiError, RejectedError, StaleError
+from countersign.errors import AbsentError, RejectedError, StaleError
 from countersign.evidence.changes.drift import UID, drift
 from countersign.lifecycle.planning.dry_runs.new_users import new_user
 from countersign.operations.bases.stamp import is_stamped
@@ -16,7 +16,8 @@ from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.field_path import FieldPath
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.outcome import StepContext
-from countersign.operations.model.plan import Plan, PlanStep
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.risk import Risk
 from countersign.operations.objects.differences import EMPTIED, compare
 from countersign.operations.objects.fields import managers, value_at
@@ -75,8 +76,8 @@ async def _dry_run(api: Api, undo: Operation) -> Draft | None:
     """Make a dry run of an undo; None if it deletes an object that is gone."""
     try:
         return await undo.plan(api)
-    except ApiError as error:
-        if error.not_found and undo.is_deletion:
+    except AbsentError:
+        if undo.is_deletion:
             return None
         raise
     except RejectedError as error:

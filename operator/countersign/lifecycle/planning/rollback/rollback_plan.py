@@ -5,14 +5,14 @@ starts.
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from http import HTTPStatus
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, Cluster, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import pod_spec_of, references
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import AbsentError, ApiError, ForbiddenError, RejectedError, is_transient
 from countersign.evidence.pods.blocking_pods import waits_for_ready_pods
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs.dry_run import explained
@@ -22,17 +22,13 @@ from countersign.operations.impact.data_loss import with_data_loss
 from countersign.operations.model.change import Change, changes_template, touches
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.parameters import CopyReference
-from countersign.operations.model.plan import PlanStep, restart_of
+from countersign.operations.model.plan_step import PlanStep, restart_of
 from countersign.operations.model.safeguards import Safeguards
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.template_version import is_unobserved
-from countersign.operations.restart_rollout import RestartRollout
+from countersign.operations.model.workloads import ROLLED_OUT
 from countersign.operations.reverse.reverse_patch import reverse_of
-from countersign.operations.reverse.revision_values import (
-    WITH_REVISIONS,
-    RevisionValues,
-    history_limit,
-)
+from countersign.operations.reverse.revision_values import RevisionValues, history_limit
 from countersign.operations.reverse.saved_values import SavedValues, copy_name
 from countersign.schema.notices import Notice
 from countersign.schema.object_key import ObjectKey
@@ -172,7 +168,7 @@ class RollbackPlanner:
             try:
                 await _check_may_delete(self._api, await path_of(self._api, draft.target))
             except ApiError as error:
-                if self.is_wanted or error.code != HTTPStatus.FORBIDDEN:
+                if self.is_wanted or not isinstance(error, ForbiddenError):
                     raise explained(self.request, draft.undo, error) from error
                 planned.draft = replace(draft, undo=None)
             if self.is_wanted:
@@ -212,7 +208,7 @@ class RollbackPlanner:
         If an earlier step changes the template, its revision does not exist yet.
         """
         live, after = draft.live or {}, draft.after or {}
-        if operation.one.group_kind not in WITH_REVISIONS or not history_limit(after):
+        if operation.one.group_kind not in ROLLED_OUT or not history_limit(after):
             return None
         source = CopyReference(name=draft.target.name, revision=True)
         undo = reverse_of(operation, live, after, source=source)
@@ -279,7 +275,7 @@ class RollbackPlanner:
         draft = planned.draft
         name = workload or draft.target.key
         starts_pods = workload or draft.replicas or replaced_pods(operation, draft)
-        if not (starts_pods and name.kind in RestartRollout.kinds and not draft.target.is_custom):
+        if not (starts_pods and name.kind in ROLLED_OUT and not draft.target.is_custom):
             return
         if not (changed := tuple(_changed_configuration(earlier, draft))):
             return
@@ -355,11 +351,8 @@ def _opposite(draft: Draft) -> Draft:
 
 async def _check_may_delete(api: Api, path: ObjectPath) -> None:
     """Dry-run a deletion, and raise ``ApiError`` unless it is allowed or the object is missing."""
-    try:
+    with suppress(AbsentError):  # The API server checks permissions first.
         await api.delete(path, {}, dry_run=True)
-    except ApiError as error:
-        if not error.not_found:  # The API server checks permissions first.
-            raise
 
 
 def _message_unless_transient(error: ApiError | RejectedError) -> str:

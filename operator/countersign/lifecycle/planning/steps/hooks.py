@@ -7,13 +7,13 @@ from typing import NamedTuple, cast
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, JsonObject
 from countersign.cluster.objects import has_condition
-from countersign.errors import ApiError, RejectedError
+from countersign.errors import AbsentError, ApiError, RejectedError
 from countersign.lifecycle.planning.dry_runs.dry_run import explained
 from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import OPERATIONS, Operation
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import FUTURE_UID, Identity
 from countersign.operations.model.workloads import OF_RELEASES
 from countersign.operations.objects.hooks import is_for_installations, phases_of, weight_of
@@ -125,6 +125,6 @@ async def _live(request: ApprovalRequest, operation: Operation, api: Api) -> Jso
     try:
         return await api.get(await path_of(api, operation.one))
     except (ApiError, RejectedError) as error:
-        if isinstance(error, ApiError) and error.not_found:
+        if isinstance(error, AbsentError):
             return None
         raise explained(request, operation, error) from error

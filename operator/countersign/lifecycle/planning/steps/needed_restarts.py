@@ -13,7 +13,7 @@ from countersign.api.outcome import ChangeState
 from countersign.cluster.interface import Api, Cluster
 from countersign.cluster.objects import part
 from countersign.cluster.pods import NOT_ENDED, Pod, list_pods
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import RefusedError, RejectedError
 from countersign.evidence.changes.change_state import step_state_of
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
@@ -26,11 +26,12 @@ from countersign.operations.impact.restarts import (
 )
 from countersign.operations.model.config_map_user import ConfigMapUser, RestartReason
 from countersign.operations.model.operation import Operation
-from countersign.operations.model.plan import MAX_NAMES, restart_of
+from countersign.operations.model.plan_format import MAX_NAMES
+from countersign.operations.model.plan_step import restart_of
 from countersign.operations.model.target import ObjectReference
+from countersign.operations.model.workloads import RESTARTABLE
 from countersign.schema.object_key import ObjectKey, keys_in
 from countersign.schema.resources import ADDED_RESTARTS
-from countersign.view.restarts import can_be_restarted
 
 _RELOADED_AFTER = timedelta(hours=1)
 """Many programs reload a mounted file. After so long, pods that stay are assumed to have."""
@@ -128,7 +129,7 @@ class NeededRestarts:
 def _reason(
     workload: ObjectKey, unread: Sequence[Unread], restartable: Collection[ObjectKey]
 ) -> RestartReason | None:
-    if not (unread and can_be_restarted(workload)):
+    if not (unread and workload.kind in RESTARTABLE):
         return None
     causes = [each for each in unread if each.only_at_start or workload in restartable]
     if not causes:
@@ -156,9 +157,7 @@ async def _pods_that_use(api: Api, namespace: str, names: Collection[str]) -> li
 
     try:
         return await list_pods(api, namespace, fields=NOT_ENDED, keep=uses)
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError:
         return []  # The plan of a change to such a ConfigMap reports the missing permission.
 
 
@@ -182,8 +181,6 @@ async def _may_restart(cluster: Cluster, request: ApprovalRequest, workload: Obj
     try:
         await api.check_account()
         await restart.plan(api)
-    except (ApiError, RejectedError) as error:
-        if is_transient(error):
-            raise
+    except RefusedError, RejectedError:
         return False
     return True

@@ -37,13 +37,8 @@ from countersign.operations.model.affected_pods import POD_CONTROLLERS
 from countersign.operations.model.change import Change, is_hidden
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Draft, Operation
-from countersign.operations.model.plan import (
-    MAX_STEPS,
-    SEQUENCE_FORMAT,
-    VALUE_LIMIT,
-    Danger,
-    PlanStep,
-)
+from countersign.operations.model.plan_format import MAX_STEPS, SEQUENCE_FORMAT, VALUE_LIMIT
+from countersign.operations.model.plan_step import Danger, PlanStep
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted

@@ -11,13 +11,13 @@ from countersign.api.approval_request_spec import Verify
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api
 from countersign.cluster.objects import matches, parse_selector, part, strings
-from countersign.errors import ApiError, RejectedError, is_transient
+from countersign.errors import RefusedError, RejectedError
 from countersign.evidence.pods.waits import matching
 from countersign.lifecycle.planning.dry_runs.dependencies import unavailable_workloads
 from countersign.lifecycle.planning.dry_runs.dry_run import as_named
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.operations.model.operation import MAX_TARGETS, Draft
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.target import Target
 from countersign.operations.model.verified_rollouts import step_that_verifies
 from countersign.operations.model.wait import (
@@ -158,9 +158,7 @@ class WaitPlanner:
         target = as_named(target, resource)
         try:
             await anext(matching(self._api, target), None)
-        except ApiError as error:
-            if is_transient(error):
-                raise
+        except RefusedError as error:
             if action.is_optional:
                 self.warnings.append(
                     f"The request does not check that {awaited(target)} exists, because its "

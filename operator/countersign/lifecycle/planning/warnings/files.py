@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from countersign.cluster.pod_spec import pod_spec_of
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.impact.restarts import ChangedKeys
-from countersign.operations.model.plan import PlanStep, are_written_together
+from countersign.operations.model.plan_step import PlanStep, are_written_together
 from countersign.operations.objects.hooks import is_hook
 from countersign.schema.notices import HOOK, RUNS_TOGETHER, Notice
 

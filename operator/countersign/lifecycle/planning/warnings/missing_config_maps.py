@@ -9,10 +9,10 @@ from collections.abc import Sequence
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import part
 from countersign.cluster.pod_spec import POD_SPECS, required_keys
-from countersign.errors import ApiError, is_transient
+from countersign.errors import AbsentError, RefusedError
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.model.operation import Draft
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.schema.notices import CONFIG_MAP_UNKNOWN, MISSING_CONFIG_MAP, Notice
 
 _IN_EVERY_NAMESPACE = "kube-root-ca.crt"
@@ -71,10 +71,8 @@ async def _read(api: Api, namespace: str | None, name: str) -> JsonObject | None
     """Return a ConfigMap; empty if it does not exist, and None if reading it is forbidden."""
     try:
         return await api.get(ObjectPath("v1", "configmaps", namespace, name))
-    except ApiError as error:
-        if is_transient(error):
-            raise
-        return {} if error.not_found else None
+    except RefusedError as error:
+        return {} if isinstance(error, AbsentError) else None
 
 
 def _warning(draft: Draft, name: str, *, is_known: bool, is_deleted: bool) -> Notice:

@@ -9,7 +9,7 @@ from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.metadata import key_of
 from countersign.cluster.objects import listed, matches, part, strings
 from countersign.cluster.pod_spec import POD_SPECS
-from countersign.errors import ApiError, is_transient
+from countersign.errors import RefusedError
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.model.operation import Draft
 from countersign.schema.notices import NETWORK_POLICY, Notice
@@ -70,7 +70,5 @@ async def _policies(api: Api, namespace: str | None) -> list[JsonObject]:
     path = ObjectPath("networking.k8s.io/v1", "networkpolicies", namespace)
     try:
         return [policy async for policy in api.select(path)]
-    except ApiError as error:
-        if is_transient(error):
-            raise
+    except RefusedError:
         return []

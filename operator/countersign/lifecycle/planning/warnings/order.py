@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable
 
-from countersign.operations.model.plan import MAX_WARNINGS, Plan
+from countersign.operations.model.plan import Plan
+from countersign.operations.model.plan_format import MAX_WARNINGS
 from countersign.schema.notices import (
     AUTOSCALED,
     CONFIG_MAP_UNKNOWN,

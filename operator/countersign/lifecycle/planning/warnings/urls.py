@@ -8,7 +8,7 @@ from http import HTTPStatus
 from countersign.network.url_rounds import UrlRounds
 from countersign.operations.impact.stops import only_stops_workloads
 from countersign.operations.model.checks import PlannedUrlCheck
-from countersign.operations.model.plan import PlanStep
+from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.safeguards import Safeguards
 from countersign.schema.models import format_seconds
 from countersign.schema.notices import URL_FAILING, Notice

@@ -13,7 +13,7 @@ from countersign.cli.plugin.options import ClusterOptions
 from countersign.client.errors import ClientError
 from countersign.cluster.interface import JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import ALLOWED_OPERATIONS, allowed_operations, listed, strings
-from countersign.errors import ApiError
+from countersign.errors import AbsentError, ApiError, ConflictError
 from countersign.schema.resources import DEFAULT_NAMESPACE, GIT_APPROVALS_LABEL, GROUP, INDEX_READER
 from countersign.text.suggestions import suggested
 lazy from countersign.cli.plugin.commands.access.grant_options import meaning_of, meanings
@@ -169,10 +169,8 @@ async def existing(client: Client, path: ObjectPath) -> JsonObject | None:
     """Read an object; None if it does not exist."""
     try:
         return await client.connection.request(Call("GET", path.url))
-    except ApiError as error:
-        if error.not_found:
-            return None
-        raise
+    except AbsentError:
+        return None
 
 
 class ManagedAccountError(ClientError):
@@ -187,9 +185,7 @@ async def apply(client: Client, wanted: JsonObject) -> str:
         after = await client.connection.request(
             Call("PATCH", path.url, wanted, PatchType.APPLY, query=query)
         )
-    except ApiError as error:
-        if not error.conflict:
-            raise
+    except ConflictError as error:
         live = await client.connection.request(Call("GET", path.url))
         names = allowed_operations(wanted) or []
         if not set(names) <= set(allowed_operations(live) or []):

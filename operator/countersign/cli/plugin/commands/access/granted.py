@@ -5,8 +5,8 @@ of the chart, and of a namespace that was deleted.
 """
 
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import dataclass
-from http import HTTPStatus
 
 from countersign.cli.plugin.commands.access import accounts
 from countersign.client.api import Client
@@ -15,7 +15,7 @@ from countersign.client.transport.gather import gather
 from countersign.cluster.connection import Call
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.objects import allowed_operations, listed
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.operations.grants.grants import granted_resource
 from countersign.operations.model.operation import OPERATIONS
 from countersign.operations.model.roles import EXECUTOR, OBJECTS, ROLES_FOR_KINDS, Role
@@ -85,12 +85,9 @@ async def read_granted(client: Client) -> Granted:
         _list(client, "RoleBinding", namespace),
     )
     roles: list[JsonObject] | None = None
-    try:
+    with suppress(ForbiddenError):
         bindings += await _list(client, "ClusterRoleBinding")
         roles = await _list(client, "ClusterRole", selector="app.kubernetes.io/component=grant")
-    except ApiError as error:
-        if error.code != HTTPStatus.FORBIDDEN:
-            raise
     return Granted(
         namespace,
         account,

@@ -1,7 +1,6 @@
 """The command ``list``."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from http import HTTPStatus
 from typing import Annotated
 lazy import asyncio
 
@@ -20,7 +19,7 @@ from countersign.cli.plugin.output.tables import chosen_phases, mention_covered,
 from countersign.client.errors import ClientError
 from countersign.client.transport.listing import has_open_review, oldest_first
 from countersign.cluster.interface import JsonObject
-from countersign.errors import ApiError
+from countersign.errors import ForbiddenError
 from countersign.text.suggestions import suggested
 lazy from countersign.cli.plugin.commands.listing.all_clusters import (
     check_all_clusters,
@@ -82,9 +81,9 @@ async def list_(
         namespace = None if scope.all_namespaces else client.namespace
         try:
             lists = await selection.read(namespace, watch=watch)
-        except ApiError as error:
+        except ForbiddenError:
             is_default = namespace is not None and client.chosen_namespace is None
-            if not (choice.to_sign and is_default and error.code == HTTPStatus.FORBIDDEN):
+            if not (choice.to_sign and is_default):
                 raise
             namespace, lists = None, await selection.read(None, watch=watch)
         view = ListView(choice, NamespaceScope(namespace is None), output, watch=watch)
