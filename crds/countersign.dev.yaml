@@ -2514,8 +2514,8 @@ spec:
                       type: string
                       description: 'For a user''s own approval: Permitted if an access review allows it,
                         Revoked if that review no longer does, and Unconfirmed if it never has. For one
-                        with a date: Remembered, Used by an earlier request, MemoryFull, or TooEarly for
-                        the namespace. Only Permitted, Unconfirmed and Remembered approvals count.'
+                        with a date: Remembered, Used if it may have counted before, or MemoryFull. Revoked,
+                        Used and MemoryFull approvals do not count.'
                       enum:
                       - Permitted
                       - Revoked
@@ -2523,7 +2523,6 @@ spec:
                       - Remembered
                       - Used
                       - MemoryFull
-                      - TooEarly
                   required:
                   - signer
                   - entry
@@ -3212,9 +3211,8 @@ spec:
                           minimum: 1
                         changes:
                           type: array
-                          description: The changed fields, with their old and new values. Long values,
-                            and changes after the 63rd, are replaced by a digest; allChanges then lists
-                            them in full.
+                          description: The changed fields. A digest replaces long values, and changes
+                            after the 63rd.
                           maxItems: 64
                           items:
                             type: object
@@ -4384,8 +4382,8 @@ spec:
                       - oldestPodAt
                   flapping:
                     type: string
-                    description: The text of the warning in setback, or else a warning that the targets
-                      were changed frequently in the recent past. Not part of the digest.
+                    description: The text of setback, or else a warning of frequent changes. Not part
+                      of the digest.
                     maxLength: 1024
                   setback:
                     type: object
@@ -4485,8 +4483,7 @@ spec:
                       warnings about those values. Not part of the digest.
                   warnings:
                     type: array
-                    description: Warnings for approvers, for example that an autoscaler will overwrite
-                      the change. Not part of the digest.
+                    description: The texts of the first notices. Not part of the digest.
                     maxItems: 8
                     items:
                       type: string
@@ -4579,13 +4576,10 @@ spec:
                     - reason
                   oneAction:
                     type: boolean
-                    description: True if its steps are the objects of one action, although it has the
-                      default rollback. Not part of the digest.
+                    description: True if its steps are the objects of one action. Not part of the digest.
                   approvedAs:
                     type: array
-                    description: The digests of the previous plans whose approvals count for this one,
-                      because only another request's rollback has changed its old values. Not part of
-                      the digest.
+                    description: The digests of earlier plans whose approvals count for this one.
                     maxItems: 4
                     items:
                       type: string

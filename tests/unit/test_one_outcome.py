@@ -114,7 +114,7 @@ def counts(cluster, moment, seconds):
 
 def check_health(timeline, harness, moment):
     health, request = moment.outcome[0], moment.request
-    judged = {record.name.rpartition("/")[2] for record in request.status.workloads}
+    judged = {record.name.name for record in request.status.workloads}
     clusters = [cluster for cluster in harness.workloads if cluster.name in judged]
     if health == "Healthy":
         assert timeline.url is not PAGES["a page that stays down"]

@@ -4446,9 +4446,8 @@ spec:
                 description: The planned changes, which approvers review.
                 properties:
                   approvedAs:
-                    description: The digests of the previous plans whose approvals
-                      count for this one, because only another request's rollback
-                      has changed its old values. Not part of the digest.
+                    description: The digests of earlier plans whose approvals count
+                      for this one.
                     items:
                       maxLength: 80
                       type: string
@@ -4582,9 +4581,8 @@ spec:
                     pattern: ^sha256:[0-9a-f]{64}$
                     type: string
                   flapping:
-                    description: The text of the warning in setback, or else a warning
-                      that the targets were changed frequently in the recent past.
-                      Not part of the digest.
+                    description: The text of setback, or else a warning of frequent
+                      changes. Not part of the digest.
                     maxLength: 1024
                     type: string
                   keepsOldValuesSeconds:
@@ -4668,8 +4666,8 @@ spec:
                     maxItems: 16
                     type: array
                   oneAction:
-                    description: True if its steps are the objects of one action,
-                      although it has the default rollback. Not part of the digest.
+                    description: True if its steps are the objects of one action.
+                      Not part of the digest.
                     type: boolean
                   plannedAt:
                     description: When the plan was made. Not part of the digest.
@@ -5083,9 +5081,8 @@ spec:
                           minimum: 1
                           type: integer
                         changes:
-                          description: The changed fields, with their old and new
-                            values. Long values, and changes after the 63rd, are replaced
-                            by a digest; allChanges then lists them in full.
+                          description: The changed fields. A digest replaces long
+                            values, and changes after the 63rd.
                           items:
                             description: One field that the action changes.
                             properties:
@@ -6568,8 +6565,7 @@ spec:
                     maxItems: 32
                     type: array
                   warnings:
-                    description: Warnings for approvers, for example that an autoscaler
-                      will overwrite the change. Not part of the digest.
+                    description: The texts of the first notices. Not part of the digest.
                     items:
                       maxLength: 1024
                       type: string
@@ -8075,9 +8071,8 @@ spec:
                       description: 'For a user''s own approval: Permitted if an access
                         review allows it, Revoked if that review no longer does, and
                         Unconfirmed if it never has. For one with a date: Remembered,
-                        Used by an earlier request, MemoryFull, or TooEarly for the
-                        namespace. Only Permitted, Unconfirmed and Remembered approvals
-                        count.'
+                        Used if it may have counted before, or MemoryFull. Revoked,
+                        Used and MemoryFull approvals do not count.'
                       enum:
                       - Permitted
                       - Revoked
@@ -8085,7 +8080,6 @@ spec:
                       - Remembered
                       - Used
                       - MemoryFull
-                      - TooEarly
                       type: string
                     signer:
                       description: The user whose approval it is.

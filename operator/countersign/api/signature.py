@@ -119,9 +119,7 @@ class Signature(Model):
         return None if self.plan in (plan.digest, *earlier) else "it is for another plan"
 
 
-CheckResult = Literal[
-    "Permitted", "Revoked", "Unconfirmed", "Remembered", "Used", "MemoryFull", "TooEarly"
-]
+CheckResult = Literal["Permitted", "Revoked", "Unconfirmed", "Remembered", "Used", "MemoryFull"]
 
 
 class SignatureCheck(LeanModel):
@@ -132,6 +130,6 @@ class SignatureCheck(LeanModel):
     result: CheckResult = Field(
         description="For a user's own approval: Permitted if an access review allows it, Revoked "
         "if that review no longer does, and Unconfirmed if it never has. For one with a date: "
-        "Remembered, Used by an earlier request, MemoryFull, or TooEarly for the namespace. Only "
-        "Permitted, Unconfirmed and Remembered approvals count."
+        "Remembered, Used if it may have counted before, or MemoryFull. Revoked, Used and "
+        "MemoryFull approvals do not count."
     )

@@ -87,7 +87,7 @@ def _without_quotes(value: Any) -> Any:
     """Return a part of a status without the messages of others, and without output."""
     if isinstance(value, Operation):  # The title of a step can have its command.
         return shared_operation(value) if value.argv else value
-    if isinstance(value, tuple):
+    if type(value) is tuple:  # An ObjectKey is a tuple too.
         return tuple(map(_without_quotes, value))
     if not isinstance(value, BaseModel) or _has_own_words(value):
         return value

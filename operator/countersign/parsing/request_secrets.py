@@ -165,6 +165,6 @@ def _with_sentences(value: Any, rewrite: Callable[[str], str]) -> Any:
         return value.model_copy(update=_with_sentences(dict(value), rewrite))
     if isinstance(value, dict):
         return {key: _with_sentences(item, rewrite) for key, item in value.items()}
-    if isinstance(value, tuple):
+    if type(value) is tuple:  # An ObjectKey is a tuple too.
         return tuple(_with_sentences(item, rewrite) for item in value)
     return rewrite(value) if isinstance(value, str) and " " in value else value

@@ -17,10 +17,9 @@ _AHEAD = timedelta(days=1)
 REVOKED = "the user has lost the permission to give it"
 _FAILED_CHECKS: dict[CheckResult | None, str] = {
     "Revoked": REVOKED,
-    "Used": "it has already counted for an earlier request with this name or generateName. To "
-    "approve another one, add a time to its date, as in 2027-01-31T09:30:00Z",
-    "TooEarly": "its date is before the creation of this namespace, so it may have counted in "
-    "another cluster. To approve the request here, give it today's date",
+    "Used": "it has already counted for a request with this name or generateName, or it is older "
+    "than this namespace. To approve this request, set its date to the present time, as in "
+    "2027-01-31T09:30:00Z",
     "MemoryFull": "too many approvals from Git were used in this namespace within a week",
 }
 

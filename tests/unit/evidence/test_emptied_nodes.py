@@ -5,6 +5,7 @@ import asyncio
 import pytest
 
 from countersign.api.approval_request_status import ApprovalRequestStatus
+from countersign.schema.object_key import ObjectKey
 from countersign.view.request import view_of
 from tests.support.harnesses.incidents import IncidentHarness, incident
 from tests.support.objects.builders import workload
@@ -76,7 +77,7 @@ async def test_a_no_execute_taint_waits_for_the_evictions_and_the_replacements(i
             asyncio.get_running_loop().call_later(20, harness.cluster.vanish, path)
     await harness.repaired()
     [entry] = harness.request.status.plan.steps[0].affects
-    assert (entry.name, entry.how, harness.phase) == ("Deployment shop/web", "Eviction", phase)
+    assert (str(entry.name), entry.how, harness.phase) == ("Deployment shop/web", "Eviction", phase)
     assert {live.node for live in harness.workload.pods} == {None if is_pinned else "node-1"}
     assert harness.workload.serving[-1] == (0 if is_pinned else 3)
 
@@ -86,7 +87,7 @@ async def test_a_no_execute_taint_waits_for_the_evictions_and_the_replacements(i
 async def test_a_drain_follows_a_workload_that_arrives_after_planning(has_room, verified):
     harness = await drained(arriving=1, has_room=has_room)
     [entry] = harness.request.status.plan.steps[0].affects
-    assert {*observed(harness)} == {entry.name, "StatefulSet shop/db00"}
+    assert {*observed(harness)} == {entry.name, ObjectKey("shop", "StatefulSet", "db00")}
     assert harness.condition("Verified") == verified, harness.message
 
 

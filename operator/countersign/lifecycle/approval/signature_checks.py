@@ -72,12 +72,11 @@ class SignatureChecker:
         """An approval is used as soon as it counts, because a request can still be denied."""
         earlier = request.check_of(entry)
         is_current = entry.needs_date and has_current_date(entry, now)
-        is_final = earlier in ("Remembered", "Used", "TooEarly")
-        if is_final or not is_current or entry.given_at is None:
+        if earlier in ("Remembered", "Used") or not is_current or entry.given_at is None:
             return earlier
         created = await self._creation_times(request.metadata.namespace)
         if any(is_too_early(entry.given_at, time) for time in created):
-            return "TooEarly"
+            return "Used"
         return await self.used.claim(request, entry.signer, entry.given_at, now)
 
     async def _creation_times(self, namespace: str) -> list[datetime]:

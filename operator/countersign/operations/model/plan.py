@@ -85,8 +85,8 @@ class Plan(Model):
     )
     flapping: str | None = Field(
         default=None,
-        description="The text of the warning in setback, or else a warning that the targets were "
-        "changed frequently in the recent past. Not part of the digest.",
+        description="The text of setback, or else a warning of frequent changes. Not part of the "
+        "digest.",
         max_length=VALUE_LIMIT,
     )
     setback: Setback | None = Field(
@@ -101,8 +101,7 @@ class Plan(Model):
     )
     warnings: tuple[str, ...] = Field(
         default=(),
-        description="Warnings for approvers, for example that an autoscaler will overwrite the "
-        "change. Not part of the digest.",
+        description="The texts of the first notices. Not part of the digest.",
         max_length=MAX_WARNINGS,
         json_schema_extra={"items": {"type": "string", "maxLength": VALUE_LIMIT}},
     )
@@ -153,13 +152,11 @@ class Plan(Model):
     )
     one_action: bool | None = Field(
         default=None,
-        description="True if its steps are the objects of one action, although it has the default "
-        "rollback. Not part of the digest.",
+        description="True if its steps are the objects of one action. Not part of the digest.",
     )
     approved_as: tuple[str, ...] | None = Field(
         default=None,
-        description="The digests of the previous plans whose approvals count for this one, because "
-        "only another request's rollback has changed its old values. Not part of the digest.",
+        description="The digests of earlier plans whose approvals count for this one.",
         max_length=MAX_CARRIED,
         json_schema_extra={"items": {"type": "string", "maxLength": 80}},
     )

@@ -74,8 +74,8 @@ class PlanStep(Model):
     )
     changes: tuple[Change, ...] = Field(
         default=(),
-        description="The changed fields, with their old and new values. Long values, and changes "
-        "after the 63rd, are replaced by a digest; allChanges then lists them in full.",
+        description="The changed fields. A digest replaces long values, and changes after the "
+        "63rd.",
         max_length=MAX_CHANGES,
     )
     all_changes: tuple[Change, ...] = Field(

@@ -283,7 +283,7 @@ async def test_an_approval_may_be_only_a_day_older_than_its_namespace(days, phas
     harness.reviews.namespace_created = harness.clock.now().isoformat()
     await decided(harness)
     assert harness.phase == phase
-    assert ("before the creation of this namespace" in harness.message) == (phase == "Pending")
+    assert ("older than this namespace" in harness.message) == (phase == "Pending")
 
 
 async def automatic(uid, before=None, days=0, action=SCALE, **metadata):

@@ -168,11 +168,9 @@ async def test_the_risk_does_not_depend_on_the_api_version_being_given() -> None
 
 @pytest.mark.slow
 async def test_long_values_that_do_not_fit_into_a_plan_are_approved_by_their_digest() -> None:
-    harness = ReconcilerHarness(action="kubectl annotate deployment/web note=short --overwrite")
-    long = {"note": "x" * 600_000}
-    harness.cluster.change(
-        harness.path, lambda live: live["metadata"].setdefault("annotations", {}).update(long)
-    )
+    patch = """'{"spec": {"note": "short"}}'"""
+    harness = ReconcilerHarness(action=f"kubectl patch deployment/web --type=merge -p {patch}")
+    harness.cluster.change(harness.path, lambda live: live["spec"].update(note="x" * 600_000))
     await harness.reconcile()
     assert harness.request.status.plan is not None
     [step] = harness.request.status.plan.steps

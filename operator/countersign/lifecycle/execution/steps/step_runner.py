@@ -237,7 +237,8 @@ class StepRunner:
         journal, step = self._journal, self._step
         # The check repeats the dry runs of all steps, so it is left to the step that writes first.
         is_first = step.can_return_to_pending and not self._ref.is_rollback
-        if not (is_first and (journal.writes_ahead or step.planned.changes)):
+        is_start = self._ref.index == 0
+        if not (is_first and (is_start if journal.writes_ahead else step.planned.changes)):
             return await self._record_baselines()
         check = self._execution.approval.check_plan(
             journal.request, journal.plan, self._crash_recovery.may_have_begun
