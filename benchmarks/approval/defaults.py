@@ -27,6 +27,7 @@ from tests.support.releases import released
 _ACTIONS = {
     "label": "kubectl label deployment/{} team=shop",
     "scale": "kubectl scale deployment/{} --replicas=2",
+    "image": "kubectl set image deployment/{} main=example/web:2",
 }
 _PER_NAMESPACE = 25
 _LEASE = "/apis/coordination.k8s.io/v1/namespaces/countersign-system/leases"
@@ -97,7 +98,7 @@ def _is_observed(live: JsonObject) -> bool:
 @asynccontextmanager
 async def _team(cluster: Cluster, namespace: str) -> AsyncIterator[Team]:
     cluster.kubectl("create", "namespace", namespace)
-    cluster.kubectl("countersign", "setup", "-n", namespace, "--allow", "scale,env,label")
+    cluster.kubectl("countersign", "setup", "-n", namespace, "--allow", "scale,env,label,image")
     admin, signer = Client(cluster, "admin"), Client(cluster, Countersign.user)
     async with admin.session, signer.session, asyncio.TaskGroup() as group:
         team = Team(admin, signer, namespace)

@@ -1,6 +1,7 @@
 """Releases that fail in ways that only a real kubelet shows, and their rollback."""
 
 import json
+from datetime import datetime, timedelta
 
 from tests.node.workloads import deployment
 from tests.support.cluster.results import evidence
@@ -37,6 +38,20 @@ def test_a_mistyped_volume_is_rolled_back_long_before_the_timeout(team: Team) ->
     assert status["progress"]["failure"]["reason"] == "Degraded", status["message"]
     assert [state["recovered"] for state in status["progress"]["recovery"]] == [True]
     assert "FailedMount" in evidence(status)
+
+
+def test_a_wrong_probe_under_recreate_is_rolled_back_within_75_seconds(team: Team) -> None:
+    web = deployment()
+    web["spec"]["strategy"] = {"type": "Recreate"}
+    team.add(web)
+    pod = {"containers": [{"name": "main", "readinessProbe": {"tcpSocket": {"port": 1}}}]}
+    patch = f"kubectl patch deployment/web -p '{json.dumps({'spec': {'template': {'spec': pod}}})}'"
+    progress = team.executed("probe", action=patch)["progress"]
+    changed, restored = (
+        datetime.fromisoformat(progress[part][0]["startedAt"]) for part in ("steps", "rollback")
+    )
+    assert restored - changed <= timedelta(seconds=75)
+    assert [state["recovered"] for state in progress["recovery"]] == [True]
 
 
 def test_the_plan_names_the_probe_that_keeps_restarting_a_container(team: Team) -> None:

@@ -11,13 +11,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import (
-    TEMPLATE_HASH,
-    controller_of,
-    labels_of,
-    name_of,
-    owner_of,
-)
+from countersign.cluster.metadata import TEMPLATE_HASH, controller_of, labels_of, name_of, owner_of
 from countersign.cluster.objects import listed, number, part, selector_query, strings
 from countersign.cluster.pod_spec import PodSpec
 from countersign.schema.object_key import ObjectKey

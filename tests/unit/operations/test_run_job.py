@@ -7,13 +7,7 @@ from typing import Any
 import pytest
 
 from countersign.cluster.interface import JsonObject, ObjectPath
-from countersign.errors import (
-    AbsentError,
-    ApiError,
-    RejectedError,
-    StaleError,
-    is_transient,
-)
+from countersign.errors import AbsentError, ApiError, RejectedError, StaleError, is_transient
 from countersign.operations.bases.stamp import STAMP
 from countersign.operations.model.operation import Polled
 from countersign.operations.model.outcome import Outcome, Progress, Trace

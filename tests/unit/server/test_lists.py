@@ -25,13 +25,7 @@ from countersign.server.rules import rules
 from tests.support.fakes.api_over_http import GROUP, StoringApi, served
 from tests.support.for_each import for_each
 from tests.support.objects.archives import REPORT, reported
-from tests.support.objects.builders import (
-    FREEZE_BLOCK,
-    STOP_BLOCK,
-    item,
-    policy_body,
-    signed_by,
-)
+from tests.support.objects.builders import FREEZE_BLOCK, STOP_BLOCK, item, policy_body, signed_by
 
 pytestmark = pytest.mark.slow
 

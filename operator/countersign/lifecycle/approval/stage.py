@@ -13,13 +13,7 @@ from countersign.api.approval_request_status import ApprovalRequestStatus
 from countersign.api.phase import Phase
 from countersign.api.status import ApprovalMode, Approvers
 from countersign.cluster.interface import Cluster
-from countersign.errors import (
-    ApiError,
-    CountersignError,
-    RefusedError,
-    RejectedError,
-    StaleError,
-)
+from countersign.errors import ApiError, CountersignError, RefusedError, RejectedError, StaleError
 from countersign.lifecycle.approval import transitions
 from countersign.lifecycle.approval.decider import Decider
 from countersign.lifecycle.approval.other_requests import OtherRequests

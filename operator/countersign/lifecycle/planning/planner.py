@@ -26,9 +26,7 @@ from countersign.lifecycle.planning.holds.own_hold import (
     with_hold,
 )
 from countersign.lifecycle.planning.rejections.look_alikes import reject_look_alikes
-from countersign.lifecycle.planning.rollback.default_rollback import (
-    obstacle_to_rollback,
-)
+from countersign.lifecycle.planning.rollback.default_rollback import obstacle_to_rollback
 from countersign.lifecycle.planning.rollback.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.sealing import sealed
 from countersign.lifecycle.planning.staleness import why_stale
@@ -38,16 +36,11 @@ from countersign.lifecycle.planning.steps.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.steps.waits import WaitPlanner
 from countersign.lifecycle.planning.warnings.order import with_notices
-from countersign.lifecycle.planning.warnings.rules import (
-    Subject,
-    warnings_of,
-)
+from countersign.lifecycle.planning.warnings.rules import Subject, warnings_of
 from countersign.lifecycle.planning.warnings.urls import RoundsOf
 from countersign.lifecycle.ports import RequestReader
 from countersign.operations.impact import overwriting
-from countersign.operations.impact.affected_workloads import (
-    has_something_to_observe,
-)
+from countersign.operations.impact.affected_workloads import has_something_to_observe
 from countersign.operations.impact.blast_radius import Impact
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.plan_format import MAX_NAMES, MAX_WARNINGS, VALUE_LIMIT

@@ -4,17 +4,13 @@ from datetime import timedelta
 
 from countersign.api.duration import format_duration
 from countersign.errors import RejectedError
-from countersign.operations.impact.affected_workloads import (
-    can_fail_after_a_change,
-)
+from countersign.operations.impact.affected_workloads import can_fail_after_a_change
 from countersign.operations.model.change import MAX_PLAN_BYTES
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.plan_digest import plan_digest
 from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.plan_step import PlanStep
-from countersign.operations.model.safeguards import (
-    Safeguards,
-)
+from countersign.operations.model.safeguards import Safeguards
 from countersign.text.untrusted import clip_before
 
 

@@ -9,9 +9,7 @@ from countersign.lifecycle.planning.dry_runs.new_users import UsersOutsideUndo
 from countersign.lifecycle.planning.effects.risks import Rater, Rating
 from countersign.lifecycle.planning.rollback.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
-from countersign.operations.model.plan import (
-    Plan,
-)
+from countersign.operations.model.plan import Plan
 from countersign.operations.model.risk import Risk
 
 _RISK_IS_CURRENT = timedelta(minutes=1)

@@ -5,9 +5,7 @@ from typing import Any
 
 from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
 
-from countersign.operations.model.change import (
-    resumes_rollout,
-)
+from countersign.operations.model.change import resumes_rollout
 from countersign.operations.model.config_map_user import ConfigMapUser
 from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.no_rollback import NoRollback

@@ -2,9 +2,7 @@
 
 from collections.abc import Sequence
 
-from countersign.operations.model.change import (
-    digest_of,
-)
+from countersign.operations.model.change import digest_of
 from countersign.operations.model.plan_format import FORMAT, SEQUENCE_FORMAT
 from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.model.safeguards import Safeguards

@@ -12,12 +12,7 @@ from typing import Any
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
 from countersign.cluster.objects import listed
-from countersign.errors import (
-    AbsentError,
-    ConflictError,
-    RefusedError,
-    RejectedError,
-)
+from countersign.errors import AbsentError, ConflictError, RefusedError, RejectedError
 from countersign.operations.model.change import compact
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.parameters import CopyReference

@@ -23,10 +23,7 @@ from countersign.evidence.results.workload_readings import present_healths
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.operations.impact.affected_workloads import workload_of
-from countersign.operations.impact.controlled_objects import (
-    is_meant_to_stay,
-    reports_its_health,
-)
+from countersign.operations.impact.controlled_objects import is_meant_to_stay, reports_its_health
 from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.model.plan import Plan, PresentHealth
 from countersign.operations.model.plan_format import VALUE_LIMIT

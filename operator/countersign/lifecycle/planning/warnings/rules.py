@@ -9,18 +9,14 @@ from countersign.api.approval_request_spec import Verify
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
-from countersign.lifecycle.planning.rollback.default_rollback import (
-    stored_data_warnings,
-)
+from countersign.lifecycle.planning.rollback.default_rollback import stored_data_warnings
 from countersign.lifecycle.planning.warnings.files import file_warnings
 from countersign.lifecycle.planning.warnings.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.warnings.missing_services import missing_services
 from countersign.lifecycle.planning.warnings.network_policies import network_policy_warnings
 from countersign.lifecycle.planning.warnings.urls import RoundsOf, url_warnings
 from countersign.operations.impact.duration import least_seconds
-from countersign.operations.model.plan import (
-    Plan,
-)
+from countersign.operations.model.plan import Plan
 from countersign.schema.notices import NOT_A_PASSWORD, Notice
 
 
