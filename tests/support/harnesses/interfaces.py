@@ -43,7 +43,7 @@ _HEALTH = {
     "Failing": r"(is|are) (still )?(partly )?(down( again)?|failing|degraded)\.|keeps? crashing\."
     r"|failing when this request ended\.",
     "Progressing": r"may be failing\.|not ready yet\.|not known yet\.",
-    "Unknown": r"The health of [^.]* is unknown\.",
+    "Unknown": r"The health of [^.]* is unknown\.|(its|their) pods again\.",
     "Healthy": r"(is|are) healthy( again| so far)?\.",
 }
 _CHANGE = {

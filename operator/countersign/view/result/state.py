@@ -32,6 +32,8 @@ def _failing_at_the_end(facts: Facts) -> Phrase:
         "{names} was failing when this request ended.",
         "{names} were failing when this request ended.",
     )
+    if facts.outcome.health == Health.UNKNOWN:  # The later look has found all pods ready.
+        text = Phrase("{names} has its pods again.", "{names} have their pods again.")
     return (
         facts.about(text, names) if names else Phrase("A check had failed when this request ended.")
     )

@@ -217,11 +217,10 @@ async def test_a_failed_request_notices_that_its_workload_has_recovered():
         Workload(2, new=Behavior(ready_after=420), kind="Recreate"), choice=False
     )
     assert harness.request.status.outcome.health == "Failing", harness.message
-    at_the_end = harness.message
     await harness.follow_up()
     status = harness.request.status
     assert (status.outcome.health, status.result.health) == ("Unknown", "Failing")
-    assert status.message != at_the_end
+    assert status.message.startswith("web has its pods again.")
 
 
 @in_virtual_time
