@@ -337,7 +337,7 @@ class Journal:
                     await self._read(is_start=is_start)
                 running = self._running(message, is_report=is_report)
                 if stays_approved:
-                    running = StatusDraft(self.current, self.clock.now()).done(message)
+                    running = status.starting(self.current, message, self.clock.now())
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 conflicts, is_current = conflicts + isinstance(error, ConflictError), False

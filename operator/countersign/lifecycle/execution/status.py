@@ -99,6 +99,13 @@ def retry_delay(error: Exception, number: int, retry: Retry) -> timedelta | None
     return max(retry.delay, timedelta(seconds=seconds))
 
 
+def starting(request: ApprovalRequest, message: str, now: datetime) -> ApprovalRequestStatus:
+    """Return the status before the first write. It stays Approved, and can still get a new plan."""
+    draft = StatusDraft(request, now)
+    draft.fields["next_attempt_at"] = None
+    return draft.done(message)
+
+
 def running(
     request: ApprovalRequest, plan: Plan, progress: ExecutionProgress, message: str, now: datetime
 ) -> ApprovalRequestStatus:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from countersign.api.phase import Phase, may_follow
@@ -139,6 +139,7 @@ async def live_through(
     rounds=st.lists(st.builds(Round, st.booleans(), st.booleans()), max_size=5),
     limit=st.integers(0, 2),
 )
+@example(writes=[], reads=["down"], rounds=[Round(), Round(crash=True)], limit=1)
 def test_an_operation_is_executed_at_most_once_and_its_status_is_true(
     what: str, writes: list[str], reads: list[str], rounds: list[Round], limit: int
 ) -> None:
