@@ -215,9 +215,7 @@ def test_a_target_that_changed_before_the_signature_makes_the_plan_stale(web: Te
         lambda: [event for event in web.events("r") if event["reason"] == "Stale"],
         what="the Event",
     )
-    assert (
-        "Earlier approvals no longer count. The operator tries to plan it again." in event["note"]
-    )
+    assert "The operator tries to plan it again. That needs new approvals" in event["note"]
     assert web.revisions("web") == 2  # The one that came in between.
     # The same entry once more would change nothing in server-side apply: name the new plan.
     web.sign("r", plan=status["plan"]["digest"])

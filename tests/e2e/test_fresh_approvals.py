@@ -72,7 +72,7 @@ def test_a_deleted_request_returns_from_git_and_runs_nothing(team):
         team.delete("ApprovalRequest", "restart")
         sync(team, "restart", merged("alice")).accepted()
 
-    status = said(team, "restart", "has already counted for an earlier request")
+    status = said(team, "restart", "has already counted for a request with this name")
     assert (status["phase"], team.revisions()) == ("Pending", revisions)
 
 

@@ -117,7 +117,8 @@ def test_a_successful_request_costs_few_requests_to_the_api_server(
     targets = [a for a in asked if "/deployments" in a.uri]
     executor = f"system:serviceaccount:{team.namespace}:countersign-executor"
     assert {a.impersonated for a in targets} == {executor}
-    assert [a.verb for a in targets if a not in health_polls(asked)] == on_the_target
+    # The reads before the first write are concurrent, so their order varies.
+    assert sorted(a.verb for a in targets if a not in health_polls(asked)) == sorted(on_the_target)
 
 
 def test_each_signature_below_the_quorum_costs_one_status_write(
