@@ -27,7 +27,10 @@ lazy from countersign.policy.requirements.undo import changed_since
 lazy from countersign.view.setback import setback_notice
 
 TARGET_DELETED = "its target was deleted"
-_PLANNED_AGAIN = "After the last approval, it will be planned again and need new approvals."
+_PLANNED_AGAIN = (
+    "After the last approval, it will be planned again. If only a rollback has changed it, it can "
+    "then run at once. Otherwise, it needs new approvals."
+)
 _WILL_FAIL = "If the request is approved now, it will fail."
 
 

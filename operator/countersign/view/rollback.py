@@ -175,7 +175,7 @@ def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) 
         return
     kept = request.status.old_values
     text = Phrase(
-        "For an undo, the old values of {names} are copied to another ConfigMap, "
+        "For an undo, the old values of {names} are copied to a new ConfigMap, "
         "until the request is deleted."
     )
     if kept is not None and kept.state == "Deleted":
@@ -188,7 +188,7 @@ def _kept_values_note(request: ApprovalRequest, plan: Plan, language: Language) 
         text = text.of(time=language.time(kept.until))
     elif plan.keeps_old_values_seconds and not has_ended:
         text = Phrase(
-            "For an undo, the old values of {names} are copied to another ConfigMap. "
+            "For an undo, the old values of {names} are copied to a new ConfigMap. "
             "The copy is deleted {period} after the request ends."
         )
         period = timedelta(seconds=plan.keeps_old_values_seconds)

@@ -123,7 +123,8 @@ def test_users_learn_that_the_target_has_changed_before_they_decide(
     api.objects[web] = {"metadata": {"uid": "uid-of-web"}, "spec": {"replicas": 8}}
     warning = (
         "Deployment shop/web has changed since the plan (now: spec.replicas: 8). After the last "
-        "approval, it will be planned again and need new approvals.\n"
+        "approval, it will be planned again. If only a rollback has changed it, it can then run at once. "
+        "Otherwise, it needs new approvals.\n"
     )
     invoke(["show", "scale-web"])
     assert warning in capsys.readouterr().out

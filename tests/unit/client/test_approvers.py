@@ -122,7 +122,8 @@ async def test_approvers_see_what_has_changed_and_earlier_denials_of_the_same_ch
     found = await own_signature(Server(*[answer] * 6).client, pending(), person=ALICE)
     assert found.notice == (
         "Deployment shop/web has changed since the plan (now: spec.replicas: 8). After the last "
-        "approval, it will be planned again and need new approvals. "
+        "approval, it will be planned again. If only a rollback has changed it, it can then run at once. "
+        "Otherwise, it needs new approvals. "
         "shop/first proposed the same. Not now."
     )
 
@@ -231,7 +232,7 @@ async def test_approvers_learn_that_a_rollback_is_outdated(kind: str) -> None:
 async def test_an_outdated_rollback_to_a_named_revision_is_planned_again() -> None:
     notice = await notice_of_rollback("Deployment", 1, template("web:4"))
     assert "has changed since the plan (now: spec.template: revision 4" in notice
-    assert notice.endswith("it will be planned again and need new approvals.")
+    assert notice.endswith("Otherwise, it needs new approvals.")
 
 
 @for_each("error", [forbidden(), not_found()])

@@ -96,7 +96,7 @@ def _as_one_if_moved(variable: FieldPath, fields: list[FieldHistory]) -> list[Fi
 def _source(depth: int, values: Mapping[FieldPath, str | None]) -> str:
     """Return a variable's value, or its source: ``configMapKeyRef(key=region, name=places)``."""
     first = next(iter(values))
-    if first[depth:][:1] != ("valueFrom",):
+    if not first.matches(f"{_VARIABLE}.valueFrom.*.*"):  # With set env, a source is one field.
         return values[first] or ""
     settings = ", ".join(f"{path[-1]}={value}" for path, value in values.items())
     return f"{first[depth + 1]}({settings})"

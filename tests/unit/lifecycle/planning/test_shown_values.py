@@ -91,6 +91,16 @@ async def test_a_variable_with_another_source_is_one_change(old, new, source):
     assert (bool(shown.mark), shown.is_exact) == ("secret" in source, False)
 
 
+@pytest.mark.parametrize("source", [FROM_PLACES, FROM_SECRET, {"fieldRef": {"fieldPath": "x"}}])
+@in_virtual_time
+async def test_set_env_can_replace_a_source(source):
+    variable = {"name": "REGION", "valueFrom": source}
+    request = await planned("set env deployment/web REGION=north", env=[variable])
+    [line] = lines(request)
+    assert (line.startswith("env REGION "), line.endswith("→ north")) == (True, True), line
+    assert next(iter(source)) in line
+
+
 @pytest.mark.parametrize(("copy", "is_removed"), [("", True), ("password=hunter2", False)])
 @in_virtual_time
 async def test_a_password_that_stays_in_the_config_map_is_not_removed(copy, is_removed):
