@@ -81,7 +81,7 @@ def test_the_knowledge_entry_is_in_a_config_map_under_the_requests_uid(team: Tea
 RESTART_COST = (
     "kubectl rollout restart deployment/web",
     23,  # Six of them list the other workloads, before and after the restart.
-    ["get", "patch", "list", "get", "patch", "watch", "list"],
+    ["get", "patch", "get", "list", "patch", "watch", "list"],
 )
 
 
@@ -117,8 +117,10 @@ def test_a_successful_request_costs_few_requests_to_the_api_server(
     targets = [a for a in asked if "/deployments" in a.uri]
     executor = f"system:serviceaccount:{team.namespace}:countersign-executor"
     assert {a.impersonated for a in targets} == {executor}
-    # The reads before the first write are concurrent, so their order varies.
-    assert sorted(a.verb for a in targets if a not in health_polls(asked)) == sorted(on_the_target)
+    verbs = [a.verb for a in targets if a not in health_polls(asked)]
+    if "list" in verbs:  # The workload and its neighbors are read concurrently.
+        verbs[2:4] = sorted(verbs[2:4])
+    assert verbs == on_the_target
 
 
 def test_each_signature_below_the_quorum_costs_one_status_write(

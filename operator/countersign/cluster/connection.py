@@ -199,7 +199,7 @@ class Connection(ABC):
         but they allow discovery.
         """
         error = await self._error_of(_READY)
-        if error is not None and isinstance(error, ForbiddenError):
+        if isinstance(error, ForbiddenError):
             if await self._error_of(_DISCOVERY) is not None:
                 return True
             error = await self._error_of(_READY)  # The first roles may have been loaded since.

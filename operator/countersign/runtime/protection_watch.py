@@ -127,11 +127,10 @@ class ProtectionWatch:
         call = Call("POST", ObjectPath(event["apiVersion"], "events", namespace).url, event)
         try:
             await _patiently(partial(self._connection.request, call))
+        except ConflictError:
+            pass  # An earlier attempt has succeeded.
         except ApiError as error:
-            if not isinstance(
-                error, ConflictError
-            ):  # A conflict means that an earlier attempt succeeded.
-                log.warning("event could not be posted", namespace=namespace, error=str(error))
+            log.warning("event could not be posted", namespace=namespace, error=str(error))
 
 
 async def _patiently[Answer](call: Callable[[], Awaitable[Answer]]) -> Answer:

@@ -58,7 +58,7 @@ class StoredRequest(Model):
 
     def is_authored_by(self, user: str | None) -> bool:
         """Whether a user is ``spec.author``. Git and identity providers differ in their case."""
-        return user is not None and user.lower() == (self.spec.author or "").lower()
+        return bool(user) and str(user).lower() == (self.spec.author or "").lower()
 
     def is_proposed_by(self, user: str) -> bool:
         """Whether a user is the requester, or created the request on the requester's behalf."""

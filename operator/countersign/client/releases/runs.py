@@ -28,7 +28,7 @@ FILES = f"{GROUP}/run-files"
 LEAVING = f"{GROUP}/run-leaves"
 """The annotation with the workloads that keep old settings, because the run then deletes them."""
 type Key = Identity
-"""The ``key`` of a step's target."""
+"""The ``identity`` of a step's target."""
 
 
 class Start(NamedTuple):

@@ -163,7 +163,7 @@ class Evidence:
         With a ``limit``, it also finds out whether the workload is only the template of a canary.
         If it ``is_listed``, its neighbors are read at the same time. Raises ``ApiError``.
         """
-        listing = self._list_neighbors(workload.namespace) if is_listed else asyncio.sleep(0)
+        listing = self._list_neighbors(workload.namespace, is_wanted=is_listed)
         snapshot, _ = await asyncio.gather(self.snapshot(workload, entries, now), listing)
         if snapshot is None:
             return None
@@ -178,8 +178,8 @@ class Evidence:
             baseline = baseline.model_copy(update={"has_canaries": True})
         return WorkloadRecord(**dict(snapshot.state), baseline=baseline)
 
-    async def _list_neighbors(self, namespace: str) -> None:
-        if namespace not in self._neighbors:
+    async def _list_neighbors(self, namespace: str, *, is_wanted: bool) -> None:
+        if is_wanted and namespace not in self._neighbors:
             self._neighbors[namespace] = await list_neighbors(self.api, namespace)
 
     async def workloads_to_evict(self, plan: Plan) -> list[ObjectKey]:

@@ -61,7 +61,7 @@ class UsedApprovals:
     ) -> CheckResult:
         async with self._lock:
             while True:
-                with suppress(ConflictError):  # Otherwise, a former leader has just written.
+                with suppress(ConflictError):  # A former leader has just written.
                     return await self._try_claim(request, key, at, now)
 
     async def _try_claim(

@@ -341,12 +341,9 @@ class Journal:
                 self.request = await self._status_writer.save_if_unchanged(self.request, running)
             except ApiError as error:
                 conflicts, is_current = conflicts + isinstance(error, ConflictError), False
-                if conflicts == _MAX_CONFLICTS or not (
-                    isinstance(error, ConflictError) or is_transient(error)
-                ):
-                    raise (GoneError if isinstance(error, AbsentError) else TakenOverError)(
-                        str(error)
-                    ) from error
+                if conflicts == _MAX_CONFLICTS or not is_transient(error):
+                    ending = GoneError if isinstance(error, AbsentError) else TakenOverError
+                    raise ending(str(error)) from error
                 if not isinstance(error, ConflictError):
                     log.warning("progress could not be written", error=str(error))
                     await asyncio.sleep(_RETRY_SECONDS)

@@ -156,7 +156,7 @@ async def _evict(api: Api, pod: Pod, grace: int | None, *, dry_run: bool = False
 
 def _is_gone(error: ApiError | RejectedError) -> bool:
     """Whether the pod does not exist any more; 409 means that another one has its name."""
-    return isinstance(error, ApiError) and (isinstance(error, AbsentError | ConflictError))
+    return isinstance(error, AbsentError | ConflictError)
 
 
 async def _reasons(api: Api, held: list[tuple[Pod, ApiError | RejectedError]]) -> str:

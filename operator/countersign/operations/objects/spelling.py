@@ -30,8 +30,8 @@ _DURATION = re.compile(f"(?:{_DURATION_PART.pattern})+")
 
 def can_be_respelled(live: JsonObject, path: Sequence[object]) -> bool:
     """Whether a field is part of a custom resource's content. Labels and annotations are text."""
-    is_own = not is_custom(str(live.get("kind")), live.get("apiVersion"))
-    return not is_own and list(path[:1]) != ["metadata"]
+    is_of_custom_kind = is_custom(str(live.get("kind")), live.get("apiVersion"))
+    return is_of_custom_kind and list(path[:1]) != ["metadata"]
 
 
 def means_the_same(written: Any, present: Any) -> bool:

@@ -110,3 +110,14 @@ async def test_a_write_just_before_the_first_one_leads_to_a_new_plan():
     harness.status_writer.save_if_unchanged = save_and_race
     await harness.reconcile()
     assert (harness.phase, harness.request.status.progress) == ("Pending", None), harness.message
+
+
+@in_virtual_time
+async def test_an_attempt_in_the_second_after_the_approval_needs_no_further_read():
+    calls = []
+    for delay in (0, 1):
+        harness = await approved_harness(verify={"enabled": False}, rollbackOnFailure=False)
+        await asyncio.sleep(delay)
+        await harness.reconcile()
+        calls.append(harness.cluster.calls)
+    assert calls[0] == calls[1]

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import timedelta
 
 from countersign.cluster.interface import FIELD_MANAGER, Cluster
 from countersign.errors import ApiError, RejectedError
@@ -13,6 +14,9 @@ from countersign.operations.model.outcome import Trace
 from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.objects.fields import owners
 from countersign.schema.models import format_seconds
+
+_FIRST_ATTEMPT_WITHIN = timedelta(seconds=5)
+"""An attempt that begins so soon after the approval is taken for the first, which saves a read."""
 
 
 @dataclass(frozen=True)
@@ -72,10 +76,11 @@ class CrashRecovery:
         is_unrecorded = not journal.writes_ahead and journal.entry(ref) is None
         is_first = is_unrecorded and not journal.has_begun
         since = journal.interrupted.get(ref.index, journal.approved_at if is_first else None)
-        # The API server records whole seconds, so a first attempt rarely has to read anything.
-        times = format_seconds(since or journal.began_at), format_seconds(journal.began_at)
-        if times[0] == times[1] or not (step.operation.writes_fields and step.target.uid):
+        if since is None or not (step.operation.writes_fields and step.target.uid):
             return False
+        if is_unrecorded and journal.began_at - since < _FIRST_ATTEMPT_WITHIN:
+            return False
+        times = format_seconds(since), format_seconds(journal.began_at)
         api = self.cluster.acting_as(journal.account(ref))
         try:
             live = await api.get(await path_of(api, step.target))

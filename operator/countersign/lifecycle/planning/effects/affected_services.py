@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.metadata import name_of
+from countersign.cluster.metadata import key_of
 from countersign.cluster.objects import part, selects
 from countersign.cluster.pods import Pod, selected_pods
 from countersign.errors import RefusedError
@@ -122,7 +122,7 @@ async def _abandoned_services(api: Api, view: Api, draft: Draft) -> list[Affecte
         if reaches(service, old) and not reaches(service, new):
             serving = serving_pods(service, await selected_pods(api, service))
             if {pod.workload_key for pod in serving} == {draft.target.key}:
-                name = f"Service {'/'.join(name_of(service))}"
+                name = key_of("Service", service)
                 endpoints = Endpoints(before=len(serving), after=0)
                 abandoned.append(Affected(name=name, how="Traffic", endpoints=endpoints))
     return abandoned

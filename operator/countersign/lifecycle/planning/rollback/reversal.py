@@ -124,10 +124,11 @@ def _work_of_others(step: PlanStep, live: JsonObject) -> FieldPath | None:
     The metadata and the status do not count. A controller that only respells a value takes it too.
     """
     content = {key: value for key, value in live.items() if key not in ("metadata", "status")}
+    manifest = step.operation.written()
     for field in compare({}, content):
         if {*managers(live, field.path)} <= {FIELD_MANAGER}:
             continue
-        written = value_at(step.operation.written(), field.path)
+        written = value_at(manifest, field.path)
         if not (can_be_respelled(live, field.path) and means_the_same(written, field.after)):
             return field.path
     return None
