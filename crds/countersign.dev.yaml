@@ -494,7 +494,13 @@ spec:
                           applied manifest had and this one lacks. Has no effect on Secrets.'
                       replacesHelm:
                         type: boolean
-                        description: With clientSide, also remove what only Helm owns.
+                        description: With clientSide, also remove what only Helm owns in spec and data.
+                      release:
+                        type: string
+                        description: With clientSide, label the objects as those of this release. An object
+                          that has no such label yet loses what only Helm owns.
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        maxLength: 63
                       createOnly:
                         type: boolean
                         description: 'Like kubectl create: reject the request if an object exists.'
@@ -538,6 +544,11 @@ spec:
                         type: boolean
                         description: Delete the object immediately, bypassing graceful deletion.
                         default: false
+                      release:
+                        type: string
+                        description: Delete the object only while it belongs to this release.
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        maxLength: 63
                   drainNode:
                     type: object
                     description: Parameters of DrainNode.
@@ -1323,7 +1334,14 @@ spec:
                                 applied manifest had and this one lacks. Has no effect on Secrets.'
                             replacesHelm:
                               type: boolean
-                              description: With clientSide, also remove what only Helm owns.
+                              description: With clientSide, also remove what only Helm owns in spec and
+                                data.
+                            release:
+                              type: string
+                              description: With clientSide, label the objects as those of this release.
+                                An object that has no such label yet loses what only Helm owns.
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              maxLength: 63
                             createOnly:
                               type: boolean
                               description: 'Like kubectl create: reject the request if an object exists.'
@@ -1367,6 +1385,11 @@ spec:
                               type: boolean
                               description: Delete the object immediately, bypassing graceful deletion.
                               default: false
+                            release:
+                              type: string
+                              description: Delete the object only while it belongs to this release.
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              maxLength: 63
                         drainNode:
                           type: object
                           description: Parameters of DrainNode.
@@ -2838,6 +2861,10 @@ spec:
                                   type: boolean
                                 replacesHelm:
                                   type: boolean
+                                release:
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  maxLength: 63
                                 createOnly:
                                   type: boolean
                               required:
@@ -2869,6 +2896,10 @@ spec:
                                 force:
                                   type: boolean
                                   default: false
+                                release:
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  maxLength: 63
                             drainNode:
                               type: object
                               properties:
@@ -3390,6 +3421,10 @@ spec:
                                   type: boolean
                                 replacesHelm:
                                   type: boolean
+                                release:
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  maxLength: 63
                                 createOnly:
                                   type: boolean
                               required:
@@ -3421,6 +3456,10 @@ spec:
                                 force:
                                   type: boolean
                                   default: false
+                                release:
+                                  type: string
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  maxLength: 63
                             drainNode:
                               type: object
                               properties:
@@ -4210,7 +4249,7 @@ spec:
                           minimum: 1
                         hook:
                           type: string
-                          description: 'For a hook and the deletion of its old Job: its place in its manifest.'
+                          description: 'For a hook and its deletions: its place in its manifest.'
                           enum:
                           - Before
                           - Together
@@ -4380,6 +4419,65 @@ spec:
                       required:
                       - name
                       - oldestPodAt
+                  leftovers:
+                    type: array
+                    description: 'For a dry run of a release: its objects that the files lack.'
+                    maxItems: 32
+                    items:
+                      type: object
+                      description: An object that has the label of a release, and that the release's files
+                        lack.
+                      properties:
+                        target:
+                          type: object
+                          description: The object.
+                          properties:
+                            apiVersion:
+                              type: string
+                              description: API version, for example apps/v1.
+                              maxLength: 128
+                            kind:
+                              type: string
+                              description: Kind of the object, for example Deployment.
+                              maxLength: 63
+                            namespace:
+                              type: string
+                              description: Namespace of the object. Absent if it is cluster-scoped.
+                              maxLength: 63
+                            name:
+                              type: string
+                              description: Name of the object.
+                              maxLength: 253
+                            uid:
+                              type: string
+                              description: UID of the object, which distinguishes it from a later object
+                                with the same name. Absent if the object does not exist yet.
+                              maxLength: 64
+                            resourceVersion:
+                              type: string
+                              description: The resourceVersion of the object when the plan was made. Not
+                                part of the digest.
+                              maxLength: 64
+                            executed:
+                              type: string
+                              description: UIDs of the requests that were previously executed on the object,
+                                most recent first. Not part of the digest.
+                              maxLength: 512
+                          required:
+                          - apiVersion
+                          - kind
+                          - name
+                        fate:
+                          type: string
+                          description: 'Delete: after the release. DeleteFirst: it is an autoscaler, and
+                            the files set the replicas. Name: it may hold data, so a run only names it.'
+                          enum:
+                          - Delete
+                          - DeleteFirst
+                          - Name
+                      required:
+                      - target
+                      - fate
                   flapping:
                     type: string
                     description: The text of setback, or else a warning of frequent changes. Not part
@@ -4930,7 +5028,7 @@ spec:
                             maxLength: 253
                         removed:
                           type: boolean
-                          description: True if the step is a test whose pod has been deleted.
+                          description: True if the pod of a test or a temporary hook has been deleted.
                         jobEnded:
                           type: boolean
                           description: True if the step has created a Job, which has ended. A rollback
@@ -5518,7 +5616,7 @@ spec:
                             maxLength: 253
                         removed:
                           type: boolean
-                          description: True if the step is a test whose pod has been deleted.
+                          description: True if the pod of a test or a temporary hook has been deleted.
                         jobEnded:
                           type: boolean
                           description: True if the step has created a Job, which has ended. A rollback
@@ -5698,7 +5796,7 @@ spec:
                             maxLength: 253
                         removed:
                           type: boolean
-                          description: True if the step is a test whose pod has been deleted.
+                          description: True if the pod of a test or a temporary hook has been deleted.
                         jobEnded:
                           type: boolean
                           description: True if the step has created a Job, which has ended. A rollback
@@ -6798,6 +6896,10 @@ spec:
                         type: boolean
                       replacesHelm:
                         type: boolean
+                      release:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        maxLength: 63
                       createOnly:
                         type: boolean
                     required:
@@ -6829,6 +6931,10 @@ spec:
                       force:
                         type: boolean
                         default: false
+                      release:
+                        type: string
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        maxLength: 63
                   drainNode:
                     type: object
                     properties:
@@ -9151,7 +9257,14 @@ spec:
                                 applied manifest had and this one lacks. Has no effect on Secrets.'
                             replacesHelm:
                               type: boolean
-                              description: With clientSide, also remove what only Helm owns.
+                              description: With clientSide, also remove what only Helm owns in spec and
+                                data.
+                            release:
+                              type: string
+                              description: With clientSide, label the objects as those of this release.
+                                An object that has no such label yet loses what only Helm owns.
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              maxLength: 63
                             createOnly:
                               type: boolean
                               description: 'Like kubectl create: reject the request if an object exists.'
@@ -9195,6 +9308,11 @@ spec:
                               type: boolean
                               description: Delete the object immediately, bypassing graceful deletion.
                               default: false
+                            release:
+                              type: string
+                              description: Delete the object only while it belongs to this release.
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              maxLength: 63
                         drainNode:
                           type: object
                           description: Parameters of DrainNode.

@@ -35,6 +35,15 @@ class Key(NamedTuple):
 KEYS = (
     Key(
         Section.LABELS,
+        "release",
+        used_on="the objects and requests of a pipeline",
+        set_by="`kubectl countersign propose --if-changed`",
+        example="web",
+        description="The name of the [release](../guides/pipelines.md#name-the-release) that has "
+        "the object. It is empty for ConfigMaps and hooks, and Jobs do not get it.",
+    ),
+    Key(
+        Section.LABELS,
         "firing",
         used_on="Incident",
         set_by="the server",
@@ -115,12 +124,12 @@ KEYS = (
     ),
     Key(
         Section.ANNOTATIONS,
-        "run-releases",
+        "run-content",
         used_on="ApprovalRequest",
         set_by="`kubectl countersign propose --if-changed`",
-        example="Deployment shop/web,Deployment shop/worker",
-        description="The workloads in the files of a run, or all their objects if they have no "
-        "workload. Runs of one requester that share one of them belong to the same pipeline.",
+        example="sha256:2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae",
+        description="A digest of the files and commands of a run. A denied "
+        "[deletion](../guides/pipelines.md#what-a-run-deletes) counts until it changes.",
     ),
     Key(
         Section.ANNOTATIONS,
@@ -128,8 +137,8 @@ KEYS = (
         used_on="ApprovalRequest",
         set_by="`kubectl countersign propose --if-changed`",
         example="sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
-        description="A digest of the `-f` and `-k` arguments of a run. Only a run with the same "
-        "ones [deletes](../guides/pipelines.md#what-a-run-deletes) what the request has had.",
+        description="Without `--release`: the digest of the `-f` and `-k` arguments after which "
+        "the [release](../guides/pipelines.md#name-the-release) is named.",
     ),
     Key(
         Section.ANNOTATIONS,

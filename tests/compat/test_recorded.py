@@ -649,13 +649,25 @@ def test_the_deletion_that_a_pipeline_has_proposed_is_executed_on_its_first_plan
 
 
 @restoring("deletion-denied")
-def test_a_pipeline_does_not_ask_again_for_a_deletion_that_was_denied(
+def test_a_pipeline_keeps_its_command_and_is_told_apart_from_another_application(
     upgrade: Upgrade, tmp_path: Path
 ) -> None:
-    team = upgrade.team("deletion-denied")
-    said = run_pipeline(team, tmp_path, workload("Deployment"), approves=False, expires="10s")
-    assert (said.status, approvable(team)) == (0, []), said
-    assert team.find("CronJob", "report")
+    team, web = upgrade.team("deletion-denied"), workload("Deployment")
+    before = set(team.requests())
+
+    def run(application: str, *objects: JsonObject):
+        (tmp_path / application).mkdir(exist_ok=True)
+        options = {"release": None, "extra": ["--observe-for=1s"]}
+        said = run_pipeline(team, tmp_path / application, *objects, **options)
+        new = {name for name in team.requests().keys() - before if not name.startswith("dry-run-")}
+        return said, len(new)
+
+    for _ in range(2):
+        said, proposed = run("web", web)
+        assert (said.status, proposed) == (0, 1), said
+    assert team.find("CronJob", "report")  # Its deletion was denied.
+    said, proposed = run("api", workload("Deployment", "api"))
+    assert (said.status, proposed, "--release NAME" in said.err) == (1, 1, True), said
 
 
 @restoring("hooks")

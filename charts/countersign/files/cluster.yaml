@@ -1624,8 +1624,16 @@ spec:
                             in quotes. Control characters are not allowed either.'
                           optionalOldSelf: true
                           rule: oldSelf.hasValue() || (!self.matches('\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'))
+                      release:
+                        description: With clientSide, label the objects as those of
+                          this release. An object that has no such label yet loses
+                          what only Helm owns.
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        type: string
                       replacesHelm:
-                        description: With clientSide, also remove what only Helm owns.
+                        description: With clientSide, also remove what only Helm owns
+                          in spec and data.
                         type: boolean
                     required:
                     - manifest
@@ -1668,6 +1676,12 @@ spec:
                         maximum: 86400
                         minimum: 0
                         type: integer
+                      release:
+                        description: Delete the object only while it belongs to this
+                          release.
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        type: string
                     type: object
                   drainNode:
                     description: Parameters of DrainNode.
@@ -2786,9 +2800,16 @@ spec:
                                   a name in quotes. Control characters are not allowed
                                   either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
+                            release:
+                              description: With clientSide, label the objects as those
+                                of this release. An object that has no such label
+                                yet loses what only Helm owns.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              type: string
                             replacesHelm:
                               description: With clientSide, also remove what only
-                                Helm owns.
+                                Helm owns in spec and data.
                               type: boolean
                           required:
                           - manifest
@@ -2835,6 +2856,12 @@ spec:
                               maximum: 86400
                               minimum: 0
                               type: integer
+                            release:
+                              description: Delete the object only while it belongs
+                                to this release.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              type: string
                           type: object
                         drainNode:
                           description: Parameters of DrainNode.
@@ -4591,6 +4618,70 @@ spec:
                       the request is deleted.
                     minimum: 1
                     type: integer
+                  leftovers:
+                    description: 'For a dry run of a release: its objects that the
+                      files lack.'
+                    items:
+                      description: An object that has the label of a release, and
+                        that the release's files lack.
+                      properties:
+                        fate:
+                          description: 'Delete: after the release. DeleteFirst: it
+                            is an autoscaler, and the files set the replicas. Name:
+                            it may hold data, so a run only names it.'
+                          enum:
+                          - Delete
+                          - DeleteFirst
+                          - Name
+                          type: string
+                        target:
+                          description: The object.
+                          properties:
+                            apiVersion:
+                              description: API version, for example apps/v1.
+                              maxLength: 128
+                              type: string
+                            executed:
+                              description: UIDs of the requests that were previously
+                                executed on the object, most recent first. Not part
+                                of the digest.
+                              maxLength: 512
+                              type: string
+                            kind:
+                              description: Kind of the object, for example Deployment.
+                              maxLength: 63
+                              type: string
+                            name:
+                              description: Name of the object.
+                              maxLength: 253
+                              type: string
+                            namespace:
+                              description: Namespace of the object. Absent if it is
+                                cluster-scoped.
+                              maxLength: 63
+                              type: string
+                            resourceVersion:
+                              description: The resourceVersion of the object when
+                                the plan was made. Not part of the digest.
+                              maxLength: 64
+                              type: string
+                            uid:
+                              description: UID of the object, which distinguishes
+                                it from a later object with the same name. Absent
+                                if the object does not exist yet.
+                              maxLength: 64
+                              type: string
+                          required:
+                          - apiVersion
+                          - kind
+                          - name
+                          type: object
+                      required:
+                      - target
+                      - fate
+                      type: object
+                    maxItems: 32
+                    type: array
                   managedBy:
                     description: Controllers that manage a target and may overwrite
                       the change, such as Flux. Contains unknown if autoscalers could
@@ -5160,8 +5251,8 @@ spec:
                             target. Absent in older plans. Not part of the digest.
                           type: boolean
                         hook:
-                          description: 'For a hook and the deletion of its old Job:
-                            its place in its manifest.'
+                          description: 'For a hook and its deletions: its place in
+                            its manifest.'
                           enum:
                           - Before
                           - Together
@@ -5217,6 +5308,10 @@ spec:
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
+                                release:
+                                  maxLength: 63
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  type: string
                                 replacesHelm:
                                   type: boolean
                               required:
@@ -5248,6 +5343,10 @@ spec:
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
+                                release:
+                                  maxLength: 63
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  type: string
                               type: object
                             drainNode:
                               properties:
@@ -5889,6 +5988,10 @@ spec:
                                   maxLength: 65536
                                   minLength: 2
                                   type: string
+                                release:
+                                  maxLength: 63
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  type: string
                                 replacesHelm:
                                   type: boolean
                               required:
@@ -5920,6 +6023,10 @@ spec:
                                   maximum: 86400
                                   minimum: 0
                                   type: integer
+                                release:
+                                  maxLength: 63
+                                  pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                                  type: string
                               type: object
                             drainNode:
                               properties:
@@ -7061,8 +7168,8 @@ spec:
                           - desired
                           type: object
                         removed:
-                          description: True if the step is a test whose pod has been
-                            deleted.
+                          description: True if the pod of a test or a temporary hook
+                            has been deleted.
                           type: boolean
                         retries:
                           description: How often the step was retried after a transient
@@ -7258,8 +7365,8 @@ spec:
                           - desired
                           type: object
                         removed:
-                          description: True if the step is a test whose pod has been
-                            deleted.
+                          description: True if the pod of a test or a temporary hook
+                            has been deleted.
                           type: boolean
                         retries:
                           description: How often the step was retried after a transient
@@ -7450,8 +7557,8 @@ spec:
                           - desired
                           type: object
                         removed:
-                          description: True if the step is a test whose pod has been
-                            deleted.
+                          description: True if the pod of a test or a temporary hook
+                            has been deleted.
                           type: boolean
                         retries:
                           description: How often the step was retried after a transient
@@ -8220,6 +8327,10 @@ spec:
                         maxLength: 65536
                         minLength: 2
                         type: string
+                      release:
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        type: string
                       replacesHelm:
                         type: boolean
                     required:
@@ -8251,6 +8362,10 @@ spec:
                         maximum: 86400
                         minimum: 0
                         type: integer
+                      release:
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                        type: string
                     type: object
                   drainNode:
                     properties:
@@ -9501,9 +9616,16 @@ spec:
                                   a name in quotes. Control characters are not allowed
                                   either.'
                                 rule: '!self.matches(''\\n\\W*(?:\\p{Lu}[^\\n!-@_]*(?:[A-Za-z][Ͱ-ԯ\\p{Cf}]|[Ͱ-ԯ\\p{Cf}][A-Za-z]|[ЅѕԱ-֏Ꭰ-᏿Ａ-ｚ])|[A-Z][Ͱ-ԯ\\p{Cf}]|[ЅՏᏚＳᏢＰᎬＥ]|[РΡЕΕ][A-Za-z])[^\\n!-@_]*[:：∶꞉]'')'
+                            release:
+                              description: With clientSide, label the objects as those
+                                of this release. An object that has no such label
+                                yet loses what only Helm owns.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              type: string
                             replacesHelm:
                               description: With clientSide, also remove what only
-                                Helm owns.
+                                Helm owns in spec and data.
                               type: boolean
                           required:
                           - manifest
@@ -9550,6 +9672,12 @@ spec:
                               maximum: 86400
                               minimum: 0
                               type: integer
+                            release:
+                              description: Delete the object only while it belongs
+                                to this release.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$
+                              type: string
                           type: object
                         drainNode:
                           description: Parameters of DrainNode.

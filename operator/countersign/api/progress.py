@@ -120,7 +120,7 @@ class StepProgress(Model):
         default=None, description="The stuck pods that the step has deleted."
     )
     removed: bool | None = Field(
-        default=None, description="True if the step is a test whose pod has been deleted."
+        default=None, description="True if the pod of a test or a temporary hook has been deleted."
     )
     job_ended: bool | None = Field(
         default=None,

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.gather import gather
+from countersign.cluster.access import allows
 from countersign.cluster.interface import JsonObject, ObjectPath, ServiceAccount
 from countersign.cluster.objects import listed, part, strings
 from countersign.schema.resources import SHELL_VERB
@@ -123,18 +124,3 @@ def _subjects(binding: JsonObject, namespace: str | None) -> Iterator[Subject]:
 
 def _opens_shells(rule: JsonObject) -> bool:
     return SHELL_VERB in (rule.get("verbs") or ()) and allows(rule, [SHELL_VERB], "", "pods/exec")
-
-
-def allows(
-    rule: JsonObject, verbs: Collection[str], group: str, resource: str, name: str | None = None
-) -> bool:
-    """Whether an RBAC rule allows one of the verbs on an object, or on any object (None)."""
-    _, slash, subresource = resource.partition("/")
-    resources = {"*", resource, *([f"*/{subresource}"] if slash else [])}
-    names = rule.get("resourceNames")
-    return (
-        not {"*", *verbs}.isdisjoint(rule.get("verbs") or ())
-        and not {"*", group}.isdisjoint(rule.get("apiGroups") or ())
-        and not resources.isdisjoint(rule.get("resources") or ())
-        and (not names or name is None or name in names)
-    )

@@ -2,7 +2,8 @@
 
 from functools import partial
 
-from countersign.client.granted import ACCOUNT, GROUP, USER, Grants, Subject, allows
+from countersign.client.granted import ACCOUNT, GROUP, USER, Grants, Subject
+from countersign.cluster.access import allows
 from countersign.cluster.interface import JsonObject
 from countersign.operations.model.risk import Risk
 from countersign.schema import resources

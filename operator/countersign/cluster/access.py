@@ -1,13 +1,13 @@
 """Asks the API server whether a subject has a permission."""
 
 import json
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from http import HTTPStatus
 from typing import Any
 
 from countersign.cluster.connection import Call, Connection
 from countersign.cluster.interface import Api, JsonObject, ObjectPath
-from countersign.cluster.objects import part
+from countersign.cluster.objects import listed, part
 from countersign.errors import ApiError
 from countersign.text.untrusted import clip
 
@@ -60,3 +60,26 @@ async def account_may(api: Api, permission: JsonObject) -> bool:
     review = {"apiVersion": _API_VERSION, "kind": "SelfSubjectAccessReview", "spec": spec}
     path = ObjectPath(_API_VERSION, "selfsubjectaccessreviews", None)
     return _answer(part(await api.create(path, review, dry_run=True), "status"))
+
+
+async def own_rules(api: Api, namespace: str) -> list[JsonObject]:
+    """Return the RBAC rules that a service account has in a namespace. Raises ``ApiError``."""
+    spec = {"namespace": namespace}
+    review = {"apiVersion": _API_VERSION, "kind": "SelfSubjectRulesReview", "spec": spec}
+    path = ObjectPath(_API_VERSION, "selfsubjectrulesreviews", None)
+    return listed(part(await api.create(path, review, dry_run=True), "status"), "resourceRules")
+
+
+def allows(
+    rule: JsonObject, verbs: Collection[str], group: str, resource: str, name: str | None = None
+) -> bool:
+    """Whether an RBAC rule allows one of the verbs on an object, or on any object (None)."""
+    _, slash, subresource = resource.partition("/")
+    resources = {"*", resource, *([f"*/{subresource}"] if slash else [])}
+    names = rule.get("resourceNames")
+    return (
+        not {"*", *verbs}.isdisjoint(rule.get("verbs") or ())
+        and not {"*", group}.isdisjoint(rule.get("apiGroups") or ())
+        and not resources.isdisjoint(rule.get("resources") or ())
+        and (not names or name is None or name in names)
+    )

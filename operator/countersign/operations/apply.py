@@ -16,12 +16,20 @@ from pydantic import Field
 
 from countersign.cluster.interface import Api, JsonObject, ObjectPath, PatchType
 from countersign.cluster.objects import has_condition, listed, part
-from countersign.errors import AbsentError, ApiError, ConflictError, RejectedError, is_denial
+from countersign.errors import (
+    AbsentError,
+    ApiError,
+    ConflictError,
+    RefusedError,
+    RejectedError,
+    is_denial,
+)
 from countersign.i18n.phrase import Phrase
 from countersign.operations.bases.dry_run_changes import (
     RECORD_RISK,
     is_autopilot_record,
     is_only_record,
+    labels_release,
     without_record,
 )
 from countersign.operations.bases.dry_run_operation import DryRunOperation, name_fields
@@ -33,27 +41,36 @@ from countersign.operations.model.change import Change, compact
 from countersign.operations.model.first_format import NEW_OBJECT
 from countersign.operations.model.operation import OPERATIONS, Draft, Operation, register
 from countersign.operations.model.outcome import StepContext
-from countersign.operations.model.parameters import Parameters
+from countersign.operations.model.parameters import Parameters, ReleaseName
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import Target
+from countersign.operations.objects.autoscalers import autoscalers_of
 from countersign.operations.objects.differences import LAST_APPLIED
-from countersign.operations.objects.gitops import GITOPS_MANAGERS, HELM, deploys_files
+from countersign.operations.objects.gitops import (
+    GITOPS_MANAGERS,
+    HELM,
+    deploys_files,
+    helm_managers,
+)
 from countersign.operations.objects.helm_fields import patch_in_place_of_helm
 from countersign.operations.objects.hiding import differences
-from countersign.operations.objects.hooks import phases_of
+from countersign.operations.objects.hooks import is_for_argo_cd, phases_of, unknown_occasion
 from countersign.operations.objects.managed_fields import (
+    HORIZONTAL_POD_AUTOSCALER,
     entries_of,
     is_autoscaled,
     omits_any,
     taken_fields,
     without_possible_defaults,
 )
+from countersign.operations.objects.releases import label_for, release_of
 from countersign.operations.objects.respelled_fields import in_present_spelling, respelled_fields
 from countersign.operations.objects.three_way_merge import apply_patch, records_other_fields
 from countersign.operations.reverse.secret_owners import is_known_to_delete_secret
 from countersign.schema.models import SEVERAL_LINES
+from countersign.schema.resources import RELEASE
 from countersign.text.files import MANIFEST_LIMIT
 from countersign.text.untrusted import clip
 
@@ -62,6 +79,7 @@ _MANAGERS = re.compile(r'conflicts? with ("(?:[^"\\]|\\.)*")')
 _WITHOUT_HELM = "A run with --if-changed removes those that only Helm has set."
 _CONTENT = ("f:spec", "f:data")
 """Deployment tools add labels and annotations of their own, which no file has."""
+_REPLICAS = ".spec.replicas"
 _SCHEMA_ERROR = "failed to create typed patch object"
 _FIXED = re.compile(r"spec\.template: Invalid value: .*field is immutable", re.DOTALL)
 _MESSAGE, _MANAGER_LIMIT = 512, 128
@@ -88,7 +106,12 @@ class ApplyParameters(Parameters):
     )
     replaces_helm: bool | None = Field(
         default=None,
-        description="With clientSide, also remove what only Helm owns.",
+        description="With clientSide, also remove what only Helm owns in spec and data.",
+    )
+    release: ReleaseName = Field(
+        default=None,
+        description="With clientSide, label the objects as those of this release. An object that "
+        "has no such label yet loses what only Helm owns.",
     )
     create_only: bool | None = Field(
         default=None, description="Like kubectl create: reject the request if an object exists."
@@ -138,12 +161,30 @@ class Apply(DryRunOperation):
         return self.parameters.manifest
 
     @property
-    def has_hooks(self) -> bool:
-        return not self.parameters.create_only and _has_hooks(self.parameters.manifest)
+    def has_stages(self) -> bool:
+        return not self.parameters.create_only and _has_stages(self.parameters.manifest)
 
     @property
-    def replaces_helm(self) -> bool:
-        return self._is_client_side and bool(self.parameters.replaces_helm)
+    def release(self) -> str | None:
+        is_whole_file = self.parameters.client_side and not self.only_creates
+        return self.parameters.release if is_whole_file else None
+
+    @property
+    def _label(self) -> str | None:
+        """The value of its release's label for its target; None if that gets no label."""
+        return self.release and label_for(_manifest(self), self.release)
+
+    def _replaces_helm(self, live: JsonObject) -> bool:
+        """Whether it removes what only Helm has set. A release does so when it takes over."""
+        takes_over = self._label is not None and release_of(live) is None
+        return takes_over or (self._is_client_side and bool(self.parameters.replaces_helm))
+
+    def with_parameters(self, **values: object) -> Apply:
+        return self.having(self.parameters.model_copy(update=values))
+
+    def with_manifest(self, manifest: JsonObject) -> Apply:
+        """Return the same operation with another manifest for its one target."""
+        return self.with_parameters(manifest=_text(manifest, self.one))
 
     def for_request(self, uid: str) -> Operation:
         return self._named(f"{self.one.name}{suffix(uid)}") if self.is_test else self
@@ -153,22 +194,22 @@ class Apply(DryRunOperation):
 
     def _named(self, name: str) -> Operation:
         manifest, target = _manifest(self), self.one.model_copy(update={"name": name})
-        text = _text({**manifest, "metadata": {**manifest["metadata"], "name": name}}, target)
-        parameters = self.parameters.model_copy(update={"manifest": text})
-        return self.on(target).model_copy(update={"parameters": parameters})
+        renamed = {**manifest, "metadata": {**manifest["metadata"], "name": name}}
+        return self.on(target).with_manifest(renamed)
 
-    def split(self, namespace: str) -> tuple[Operation, ...]:
+    def split(self, namespace: str) -> tuple[Apply, ...]:
         """Return one Apply for each object of the manifest."""
         found = read_manifest(self.parameters.manifest)
-        parts: dict[Target, Operation] = {}
+        parts: dict[Target, Apply] = {}
         for manifest in found:
             target = target_of(manifest).in_namespace(namespace)
             if target in parts:
                 raise _rejected(f"The manifest has {target.described} twice. Specify it once.")
             # The text of a single object is kept as it was written.
-            text = self.parameters.manifest if len(found) == 1 else _text(manifest, target)
-            parameters = self.parameters.model_copy(update={"manifest": text})
-            parts[target] = self.on(target).model_copy(update={"parameters": parameters})
+            on_one = self.on(target) if len(found) == 1 else self.on(target).with_manifest(manifest)
+            if self.release and target.namespace != namespace:  # Its name counts only in that one.
+                on_one = on_one.with_parameters(release=None, replaces_helm=True)
+            parts[target] = on_one
         return tuple(parts.values())
 
     def form(self) -> PatchType:
@@ -196,6 +237,8 @@ class Apply(DryRunOperation):
             own = {k: v for k, v in part(metadata, "annotations").items() if k != LAST_APPLIED}
             applied = compact({**manifest, "metadata": {**metadata, "annotations": own}})
             metadata["annotations"] = {**own, LAST_APPLIED: f"{applied}\n"}
+        if (label := self._label) is not None:
+            metadata["labels"] = {**part(metadata, "labels"), RELEASE: label}
         if live is not None:
             metadata |= {field: live["metadata"][field] for field in ("uid", "resourceVersion")}
         metadata["annotations"] = {**metadata.get("annotations", {}), STAMP: context}
@@ -226,7 +269,10 @@ class Apply(DryRunOperation):
                 raise self.explain(error) from error
         executed = reference(path, self.one.kind, live).executed
         body = self.body(live, stamp_after(context.stamp, executed))
-        patch = (patch_in_place_of_helm if self.replaces_helm else apply_patch)(body, live)
+        if self._replaces_helm(live):
+            patch = patch_in_place_of_helm(body, live, only_content=self.release is None)
+        else:
+            patch = apply_patch(body, live)
         try:
             after = await write(
                 api, path, patch, live, context, form=PatchType.MERGE, dry_run=dry_run
@@ -237,22 +283,32 @@ class Apply(DryRunOperation):
             if staying and error.code == HTTPStatus.UNPROCESSABLE_ENTITY:
                 raise _rejected(f"{clip(str(error), _MESSAGE).rstrip('.')}. {staying}") from error
             raise
-        if not dry_run:  # It follows a dry run on the same version of the object.
-            return after
-        taken = [f'"{manager}": {field}' for manager, field in _taken_from_controllers(live, after)]
-        if taken and not self.parameters.force_conflicts:
-            # Leaving a field out of the file removes it, unless an autoscaler has set it.
-            is_autoscaler = all(field.endswith(": .spec.replicas") for field in taken)
-            if is_autoscaler and is_autoscaled(live):
-                raise RejectedError(
-                    "Conflict",
-                    f"An autoscaler has set the replicas of {self.one.described}, so remove them "
-                    "from the manifest. If your files no longer have the autoscaler, it still "
-                    "exists. In that case, add --force-conflicts, and first propose kubectl delete "
-                    "hpa/NAME.",
-                )
-            raise self._conflict(", ".join(taken), may_omit=False)
+        # A write follows a dry run on the same version of the object.
+        if dry_run and not self.parameters.force_conflicts:
+            await self._check_taken_fields(api, live, after)
         return after
+
+    async def _check_taken_fields(self, api: Api, live: JsonObject, after: JsonObject) -> None:
+        """Raise ``RejectedError`` if the write takes fields from a controller."""
+        taken = _taken_from_controllers(live, after)
+        if taken == [(HORIZONTAL_POD_AUTOSCALER, _REPLICAS)] and await self._is_unscaled(api):
+            return  # A deleted autoscaler still owns the field.
+        if taken and all(field == _REPLICAS for _, field in taken) and is_autoscaled(live):
+            raise RejectedError(
+                "Conflict",
+                f"An autoscaler has set the replicas of {self.one.described}. Remove them from the "
+                "manifest, or first propose to delete the autoscaler.",
+            )
+        if taken:
+            owners = ", ".join(f'"{manager}": {field}' for manager, field in taken)
+            raise self._conflict(owners, may_omit=False)
+
+    async def _is_unscaled(self, api: Api) -> bool:
+        """Whether its target is known to have no autoscaler."""
+        try:
+            return not await autoscalers_of(api, self.one)
+        except RefusedError:
+            return False
 
     async def plan(self, api: Api) -> Draft:
         """Reject a Job that has failed or changed, because applying it would not run it again."""
@@ -295,7 +351,9 @@ class Apply(DryRunOperation):
             content = {k: v for k, v in part(entry, "fieldsV1").items() if k in _CONTENT}
             if entry.get("operation") != "Apply":
                 content = without_possible_defaults(content)
-            is_kept = manager in GITOPS_MANAGERS or (manager == HELM and not self.replaces_helm)
+            is_kept = manager in GITOPS_MANAGERS or (
+                manager == HELM and not self._replaces_helm(live)
+            )
             if is_kept and omits_any(_manifest(self), content):
                 advice = (
                     _WITHOUT_HELM if manager == HELM else "To remove them, propose kubectl patch."
@@ -371,7 +429,8 @@ class Apply(DryRunOperation):
             if all(map(is_autopilot_record, without_record(changes))):  # No pod would change.
                 changes = tuple(change for change in changes if not is_autopilot_record(change))
             # Any other change writes the record too, and the plan shows that change instead.
-            return without_record(changes) or (changes if records_other_fields(live, after) else ())
+            is_news = records_other_fields(live, after) or release_of(live) != release_of(after)
+            return without_record(changes) or (changes if is_news else ())
         manifest = _without_nulls(_manifest(self))
         fields = {k: v for k, v in manifest.items() if k not in {"apiVersion", "kind"}}
         metadata = fields.pop("metadata")
@@ -415,6 +474,8 @@ class Apply(DryRunOperation):
             )
         if not changes:
             return f"Applying the manifest does not change {where}"
+        if is_only_record(changes) and labels_release(changes):
+            return f"Record that the release {self.release} applies {where}"
         if self._is_client_side and is_only_record(changes):
             return f"Update the last-applied record of {where}"
         taking = ", taking ownership of fields from other managers" if self.takes_ownership else ""
@@ -431,9 +492,11 @@ def _test_container(text: str) -> str | None:
 
 
 @lru_cache(64)
-def _has_hooks(text: str) -> bool:
+def _has_stages(text: str) -> bool:
     with suppress(RejectedError):  # Planning reports the error.
-        return any(map(phases_of, read_manifest(text)))
+        objects = read_manifest(text)
+        has_hooks = any(phases_of(manifest) or unknown_occasion(manifest) for manifest in objects)
+        return has_hooks or (any(map(is_for_argo_cd, objects)) and len(objects) > 1)
     return False
 
 
@@ -446,7 +509,12 @@ def _without_nulls(value: Any) -> Any:
 
 def _taken_from_controllers(live: JsonObject, after: JsonObject) -> list[tuple[str, str]]:
     """Return the manager and path of each field that a write may take only by force."""
-    taken = [each for each in taken_fields(live, after) if not deploys_files(each[0])]
+    of_helm = helm_managers(live)
+    taken = [
+        (manager, path)
+        for manager, path in taken_fields(live, after)
+        if not (deploys_files(manager) or manager in of_helm)
+    ]
     respelled = respelled_fields(live) if taken else ()
     return [(manager, path) for manager, path in taken if path.partition("[")[0] not in respelled]
 

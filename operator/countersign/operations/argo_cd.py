@@ -55,7 +55,7 @@ class _ApplicationOperation(SyncOperation):
     earns_trust = False  # The content of Git differs each time.
 
     @abstractmethod
-    def release(self, live: JsonObject) -> Release:
+    def release_to_sync(self, live: JsonObject) -> Release:
         """What Argo CD is to apply. Raises ``RejectedError``."""
 
     @abstractmethod
@@ -96,7 +96,9 @@ class _ApplicationOperation(SyncOperation):
         Argo CD takes the options from there, and not from the Application's spec.
         """
         given = {"prune": self.prunes, "syncOptions": _options(live)}
-        return self.release(live).to_json() | {key: each for key, each in given.items() if each}
+        return self.release_to_sync(live).to_json() | {
+            key: each for key, each in given.items() if each
+        }
 
     async def plan(self, api: Api) -> Draft:
         path = await path_of(api, self.one)
@@ -105,14 +107,14 @@ class _ApplicationOperation(SyncOperation):
             raise unplannable("an earlier step changes the same object")
         changes = self.changes(live)
         await self.write(api, live, DRY_RUN, dry_run=True)
-        revisions = self.release(live).revisions
+        revisions = self.release_to_sync(live).revisions
         short = ", ".join(each[:7] if COMMIT.fullmatch(each) else each for each in revisions)
         target, warnings = reference(path, self.one.kind, live), tuple(self._warnings(live))
         return Draft(target, changes, self.summary(short), live, warnings=warnings)
 
     def changes(self, live: JsonObject) -> tuple[Change, ...]:
         self._check(live)
-        release, spec = self.release(live), part(live, "spec")
+        release, spec = self.release_to_sync(live), part(live, "spec")
         before = next((each.described for each in reversed(history(live).values())), None)
         # The sources are approved, but not shown: not every reader may read the Application.
         signed = (REVISION, before, self.sync(live))
@@ -151,7 +153,7 @@ class _ApplicationOperation(SyncOperation):
             )
 
     def _warnings(self, live: JsonObject) -> Iterator[str]:
-        release = self.release(live)
+        release = self.release_to_sync(live)
         yield "The plan cannot show which fields Argo CD changes. Review the revision in Git."
         if release.sources != Release.of(part(live, "spec"), {}).sources:
             yield "That sync had another source or other parameters, which are applied too."
@@ -226,7 +228,7 @@ class SyncApplication(_ApplicationOperation):
     def summary(self, revision: str) -> str:
         return f"Sync {self.one.described} to {revision}"
 
-    def release(self, live: JsonObject) -> Release:
+    def release_to_sync(self, live: JsonObject) -> Release:
         where, commit, current = self.one.described, self.parameters.revision, tracked(live)
         if current is not None and (commit is None or current.revisions == (commit,)):
             return current
@@ -303,7 +305,7 @@ class RollbackApplication(_ApplicationOperation):
     def summary(self, revision: str) -> str:
         return f"Roll back {self.one.described} to {revision}"
 
-    def release(self, live: JsonObject) -> Release:
+    def release_to_sync(self, live: JsonObject) -> Release:
         self._check_not_automated(live)
         syncs, wanted = history(live), self.parameters.history_id
         earlier = list(syncs.values())[-2:-1]

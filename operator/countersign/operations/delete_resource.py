@@ -27,12 +27,13 @@ from countersign.operations.model.affected_pods import (
 from countersign.operations.model.change import DELETED_OBJECT, ORPHANED, Change, digest_of
 from countersign.operations.model.command import Command
 from countersign.operations.model.operation import Draft, Operation, register
-from countersign.operations.model.parameters import Flag, GracePeriod, Parameters
+from countersign.operations.model.parameters import Flag, GracePeriod, Parameters, ReleaseName
 from countersign.operations.model.plan_format import VALUE_LIMIT
 from countersign.operations.model.planned_change import PlannedChange
 from countersign.operations.model.risk import Reason
 from countersign.operations.model.roles import OBJECTS
 from countersign.operations.model.target import with_article
+from countersign.operations.objects.releases import is_left_to_pipeline, release_of
 from countersign.operations.reverse.secret_owners import may_own_secret
 from countersign.schema.models import is_our_group
 from countersign.text.untrusted import clip
@@ -73,6 +74,9 @@ class DeleteResourceParameters(Parameters):
     force: Annotated[bool, Flag("force")] = Field(
         default=False, description="Delete the object immediately, bypassing graceful deletion."
     )
+    release: ReleaseName = Field(
+        default=None, description="Delete the object only while it belongs to this release."
+    )
 
 
 _USED_BY_PODS = ("ConfigMap", "Secret", "PersistentVolumeClaim", "ServiceAccount")
@@ -99,6 +103,10 @@ class DeleteResource(DeleteOperation):
     )
     role = OBJECTS
     earns_trust = True
+
+    @property
+    def release(self) -> str | None:
+        return self.parameters.release
 
     def as_reverse(self) -> Operation:
         if not may_own_secret(self.one):
@@ -144,8 +152,14 @@ class DeleteResource(DeleteOperation):
         check_grace(parameters.grace_period_seconds, force=parameters.force)
 
     def check(self, live: JsonObject) -> None:
-        """Reject the deletion of objects and definitions of Countersign."""
+        """Reject the deletion of Countersign's objects, and of what a release has given up."""
         super().check(live)
+        if self.release and not (release_of(live) == self.release and is_left_to_pipeline(live)):
+            raise RejectedError(
+                "Conflict",
+                f"{self.one.described} is no longer a leftover of the release {self.release}. "
+                "Another release or program has taken it over, or it is annotated to be kept.",
+            )
         group = str(live.get("apiVersion", "")).rpartition("/")[0]
         is_crd = self.one.kind == "CustomResourceDefinition"
         defined = str(part(live, "spec").get("group")) if is_crd else ""

@@ -42,7 +42,7 @@ from countersign.operations.model.target import reserved
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.hiding import shown_annotation
 from countersign.operations.objects.secrets import contains_secret
-from countersign.schema.models import is_our_group, is_our_key
+from countersign.schema.models import is_our_group, is_reserved_key
 from countersign.text.untrusted import clip, odd_character
 
 _LONGEST_KEY, _LONGEST_LABEL = 317, 63
@@ -140,7 +140,7 @@ class _MetadataOperation(PatchOperation):
                 why = f"has {odd}" if odd else "does not begin and end with a letter or digit"
                 message = f'"{name}" cannot be a key, because it {why}. Retype it.'
                 raise RejectedError("Invalid", message)
-            if is_our_key(key):
+            if is_reserved_key(key):
                 raise RejectedError("Invalid", f"{name} is reserved for Countersign; remove it.")
             if key in parameters.put and key in parameters.remove:
                 message = f"{name} cannot be both set and removed; choose one."

@@ -17,7 +17,7 @@ from pydantic import (
 )
 from pydantic.alias_generators import to_camel
 
-from countersign.schema.resources import GROUP
+from countersign.schema.resources import GROUP, RELEASE
 
 
 def is_our_group(name: str) -> bool:
@@ -29,6 +29,11 @@ def is_our_key(key: str) -> bool:
     """Whether the key of a label or annotation has our prefix."""
     prefix, slash, _ = key.partition("/")
     return bool(slash) and is_our_group(prefix)
+
+
+def is_reserved_key(key: str) -> bool:
+    """Whether no request may write a label or annotation. A rollback restores that of a release."""
+    return is_our_key(key) and key != RELEASE
 
 
 class Model(BaseModel):

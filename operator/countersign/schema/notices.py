@@ -38,6 +38,12 @@ NOT_COMPARED = "NotCompared"
 """The reason of the warning that a plan could not be compared with earlier requests."""
 HOOK = "Hook"
 """The reason of the warning that a hook or a Job runs at another time than it may need to."""
+TAKEN_OVER = "TakenOver"
+"""The reason of the warning that a release takes an object from another one."""
+LEFTOVERS_UNKNOWN = "LeftoversUnknown"
+"""The reason of the warning that a dry run could not list a kind that its release may have."""
+DEPENDENTS = "Dependents"
+"""The reason of the warning that a deletion takes other objects with it."""
 
 
 class Notice(LeanModel):

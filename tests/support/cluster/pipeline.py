@@ -16,10 +16,12 @@ from tests.support.eventually import eventually
 GUIDE = Path(__file__).parents[3] / "docs/guides/pipelines.md"
 
 
-def guide_command(expires: str = "1h") -> list[str]:
+def guide_command(expires: str = "1h", release: str | None = "web") -> list[str]:
     """Return the words of the guide's command, which releases the files in `release/`."""
     blocks = re.findall(r"```sh\n(.*?)```", GUIDE.read_text(), re.DOTALL)
     [command] = (block for block in blocks if "--if-changed" in block)
+    assert "--release web" in command
+    command = command.replace("--release web", f"--release {release}" if release else "")
     return command.replace("--expires 1h", f"--expires {expires}").split()
 
 
@@ -56,10 +58,11 @@ def started_pipeline(
     expires: str = "1h",
     extra: Sequence[str] = (),
     programs: Path | None = None,
+    release: str | None = "web",
 ) -> Iterator[subprocess.Popen[str]]:
     """Add the objects to the release's files, and run the command until the block ends.
 
-    ``programs`` is a folder with another version of the plugin.
+    ``programs`` is a folder with the plugin of 0.12.0, which has no ``--release``.
     """
     (folder / "release").mkdir(exist_ok=True)
     for each in objects:
@@ -72,7 +75,7 @@ def started_pipeline(
     if programs is not None:
         env["PATH"] = f"{programs}{os.pathsep}{env['PATH']}"
     with subprocess.Popen(
-        [*guide_command(expires), *extra],
+        [*guide_command(expires, None if programs else release), *extra],
         cwd=folder,
         env=env,
         text=True,

@@ -34,6 +34,11 @@ class Files:
     web_is: Workload = _WITH_VARIABLES
 
     @property
+    def release(self):
+        """Files without `web` are those of another pipeline."""
+        return "web" if self.web else "other"
+
+    @property
     def objects(self):
         found = [config_map("settings", VERSION=self.setting)] if self.setting else []
         for name, tag, of in (("web", self.web, self.web_is), ("worker", self.worker, Workload(2))):
@@ -65,14 +70,14 @@ class Releases:
     def requests(self):
         return [harness.request for harness in self.harnesses]
 
-    async def start_run(self, files: Files, *, created=None, arguments=("-f release",), **spec):
+    async def start_run(self, files: Files, *, created=None, **spec):
         """Make the first dry run. Returns the run, its body, and the plan."""
         await asyncio.sleep(1.01)
         body = {"metadata": {}, "spec": {"operation": apply(*files.objects, forceConflicts=True)}}
-        body = bodies.of_run(body | {"spec": body["spec"] | spec}, arguments)
-        dry_run = (await self.create(bodies.as_dry_run(bodies.marked(body, None)), created)).request
+        body = bodies.of_run(body | {"spec": body["spec"] | spec}, files.release, None)
+        dry_run = (await self.create(bodies.as_dry_run(body), created)).request
         run = Run.starting_with(dry_run, dry_run.status.plan)
-        return run, bodies.marked(body, run), dry_run.status.plan
+        return run, bodies.started(body, run), dry_run.status.plan
 
     async def propose(self, files: Files, *, is_run=True, **spec):
         """Propose files with the restarts that a run adds. Returns the request's harness."""
@@ -86,7 +91,7 @@ class Releases:
         fresh = request(name=name, uid=f"uid-of-{name}", created=created, action=None)
         item = body_of(fresh)
         item["spec"] |= body["spec"]
-        item["metadata"]["annotations"] = body["metadata"].get("annotations")
+        item["metadata"] |= {key: body["metadata"].get(key) for key in ("annotations", "labels")}
         harness.request = ApprovalRequest.model_validate(item)
         self.harnesses.append(harness)
         await harness.reconcile()

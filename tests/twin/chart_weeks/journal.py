@@ -20,8 +20,10 @@ from tests.support.cluster.team import JsonObject, Team
 from tests.support.eventually import eventually
 
 WORKLOADS = ("Deployment", "StatefulSet")
-ORDINARY = (*WORKLOADS, "ConfigMap", "Service", "Ingress", "CronJob")
-_KINDS = (*ORDINARY, "Job", "Pod")
+AUTOSCALER = "HorizontalPodAutoscaler"
+ORDINARY = (*WORKLOADS, "ConfigMap", "Service", "Ingress", "CronJob", AUTOSCALER)
+HOOKS = ("Job", "NetworkPolicy")
+_KINDS = (*ORDINARY, *HOOKS, "Pod")
 _OF_OTHERS = ("kube-root-ca.crt", "countersign-")
 
 

@@ -2,28 +2,39 @@
 
 The pipeline differs from Helm on purpose in these ways:
 
-- A run whose objects and hooks are unchanged runs no hooks, unless the last one has failed. That
-  includes a commit that only turns off a part, because the deletion is a request of its own.
-- It deletes only after a release has succeeded, only what a file of the same name was the last to
-  have, and no ConfigMap or Job.
+- A run whose objects and hooks are unchanged runs no hooks, unless the last one has failed, or its
+  request is gone. That includes a commit that only turns off a part, because the deletion is a
+  request of its own.
+- It deletes only after a release has succeeded, only what that release was the last to apply, and
+  no ConfigMap or Job. An autoscaler goes first if the files set the replicas.
 - It restarts the pods that have read a key which has changed.
 """
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import pairwise, starmap
 
 from tests.support.cluster.team import STAMP, JsonObject, condition
 from tests.support.eventually import is_rolled_out
-from tests.twin.chart_weeks.journal import ORDINARY, WORKLOADS, Entry, History, name_of
+from tests.twin.chart_weeks.journal import (
+    AUTOSCALER,
+    HOOKS,
+    ORDINARY,
+    WORKLOADS,
+    Entry,
+    History,
+    name_of,
+)
 from tests.twin.comparisons import ROLLOUT_COUNTERS, difference_of, without
 from tests.twin.twins import LAST_APPLIED
 
 _BOOKKEEPING = (
     *(STAMP, LAST_APPLIED, *ROLLOUT_COUNTERS, "kubectl.kubernetes.io/restartedAt"),
     *("meta.helm.sh/release-name", "meta.helm.sh/release-namespace", "clusterIP", "clusterIPs"),
+    *("countersign.dev/release", "replicas"),
 )
 _SETTINGS = "ConfigMap/settings"
+_AUTOSCALER = f"{AUTOSCALER}/autoscaler"
 _WRITES = "objects are written"
 
 
@@ -37,16 +48,19 @@ class Release:
     start: int
     """The last resource version before it."""
     history: History
-    file: str = ""
+    name: str = ""
     log: str = ""
+    has_applied: bool = True
+    """Whether it has got past its first hooks."""
+    proposed_deletions: frozenset[str] = frozenset()
 
     @property
     def hooks(self) -> dict[str, JsonObject]:
-        return {name_of(body): body for body in self.objects if body["kind"] == "Job"}
+        return {name_of(body): body for body in self.objects if body["kind"] in HOOKS}
 
     @property
-    def ordinary(self) -> set[str]:
-        return {name_of(body) for body in self.objects if body["kind"] != "Job"}
+    def ordinary(self) -> dict[str, JsonObject]:
+        return {name_of(body): body for body in self.objects if body["kind"] not in HOOKS}
 
     def changes(self, *kinds: str) -> Iterator[tuple[JsonObject | None, Entry]]:
         return self.history.changes(*kinds, after=self.start)
@@ -55,9 +69,17 @@ class Release:
 @dataclass
 class Oracle:
     _last_runs: dict[str, Release] = field(default_factory=dict)
-    """The last run whose file had an object, by the object's name."""
+    """The last run of each release."""
+    _applied: dict[str, Release] = field(default_factory=dict)
+    """The last run that has applied an object, by the object's name."""
     _due: set[str] = field(default_factory=set)
     """The objects that a successful run had to delete."""
+
+    _forgotten: set[str] = field(default_factory=set)
+    """The releases that have lost a request since their last run with hooks."""
+
+    def forget(self, release: str) -> None:
+        self._forgotten.add(release)
 
     def faults(self, helm: Release, runs: list[Release]) -> list[str]:
         """Judge the runs of one commit. Call it for each commit in order."""
@@ -67,6 +89,8 @@ class Oracle:
         for run in runs:
             faults += self._faults_of_hooks(helm, run)
             faults += _early_or_late_changes(run)
+            if wanted := run.proposed_deletions & helm.ordinary.keys():
+                faults.append(f"{run.name} proposes to delete {wanted}, which the files have.")
             self._note(run)
         faults += self._faults_of_objects(helm, runs)
         faults += _needless_pods(helm, runs)
@@ -78,40 +102,65 @@ class Oracle:
         both = _written(helm) & _written(run)
         jobs = {entry.name for _, entry in run.changes("Job")}
         expected, actual = _course(helm, {*run.hooks, *both}), _course(run, jobs | both)
-        if self._needs_hooks(helm, run):
+        has_run_hooks = any(before is None for before, _ in run.changes(*HOOKS))
+        is_open = run.name in self._forgotten and not self._has_changes(run)
+        if has_run_hooks if is_open else self._needs_hooks(run):
+            self._forgotten.discard(run.name)
             if difference := difference_of(expected, actual):
-                yield f"{run.file} has another order than Helm:\n{difference}"
-        elif set(actual) - {_WRITES}:
-            yield f"{run.file} runs hooks, although nothing has changed: {actual}"
+                yield f"{run.name} has another order than Helm:\n{difference}"
+            yield from _faults_of_delete_policies(helm, run)
+        elif has_run_hooks:
+            yield f"{run.name} runs hooks, although nothing has changed: {actual}"
 
-    def _needs_hooks(self, helm: Release, run: Release) -> bool:
-        last = self._last_run_of(run)
-        if last is None or last.status != 0 or last.hooks != run.hooks:
-            return True
-        before = _contents(run.history.objects(*ORDINARY, at=run.start))
-        wanted = _contents(helm.history.objects(*ORDINARY))
-        return any(before.get(name) != wanted.get(name) for name in run.ordinary)
+    def _needs_hooks(self, run: Release) -> bool:
+        last = self._last_runs.get(run.name)
+        return last is None or last.status != 0 or last.hooks != run.hooks or self._has_changes(run)
 
-    def _last_run_of(self, run: Release) -> Release | None:
-        """Return the last run of the same pipeline, which is one that shares a workload."""
-        workloads = (name for name in run.ordinary if name.startswith(WORKLOADS))
-        earlier = (self._last_runs[name] for name in workloads if name in self._last_runs)
-        return max(earlier, key=lambda each: each.start, default=None)
+    def _has_changes(self, run: Release) -> bool:
+        def is_in_place(name: str, body: JsonObject) -> bool:
+            last = self._applied.get(name)
+            is_own = last is not None and (last.name == run.name or body["kind"] == "ConfigMap")
+            return is_own and last.ordinary[name] == body
+
+        return not all(starmap(is_in_place, run.ordinary.items()))
 
     def _note(self, run: Release) -> None:
-        self._last_runs |= dict.fromkeys(run.ordinary, run)
-        self._due -= run.ordinary
+        self._last_runs[run.name] = run
+        if run.has_applied:
+            self._applied |= dict.fromkeys(run.ordinary, run)
+            self._due -= run.ordinary.keys()
         if run.status == 0:
-            had = {name for name, last in self._last_runs.items() if last.file == run.file}
-            self._due |= {name for name in had - run.ordinary if not name.startswith("ConfigMap/")}
+            had = {name for name, last in self._applied.items() if last.name == run.name}
+            lacked = had - run.ordinary.keys() - {"Service/kept"}
+            self._due |= {name for name in lacked if not name.startswith("ConfigMap/")}
+        existing = run.history.objects(*ORDINARY)
+        self._applied = {name: last for name, last in self._applied.items() if name in existing}
 
     def _faults_of_objects(self, helm: Release, runs: list[Release]) -> Iterator[str]:
         history = runs[-1].history
         before = _contents(history.objects(*ORDINARY, at=runs[0].start))
         staying = {name: body for name, body in before.items() if name not in self._due}
         expected = staying | _contents(helm.history.objects(*ORDINARY))
-        if difference := difference_of(expected, _contents(history.objects(*ORDINARY))):
+        actual = _contents(history.objects(*ORDINARY))
+        if helm.status != 0 and _AUTOSCALER not in helm.ordinary:  # It may have gone first.
+            expected.pop(_AUTOSCALER, None)
+            actual.pop(_AUTOSCALER, None)
+        if difference := difference_of(expected, actual):
             yield f"The objects are not as Helm leaves them:\n{difference}"
+        theirs, ours = (own.objects(*WORKLOADS) for own in (helm.history, history))
+        for name in theirs.keys() & ours.keys() if helm.status == 0 else ():
+            if theirs[name]["spec"]["replicas"] != ours[name]["spec"]["replicas"]:
+                yield f"{name} has other replicas than with Helm."
+
+
+def _faults_of_delete_policies(helm: Release, run: Release) -> Iterator[str]:
+    def created_and_left(release: Release) -> tuple[set[str], set[str]]:
+        new = {entry.name for before, entry in release.changes(*HOOKS) if before is None}
+        own = new & run.hooks.keys()
+        return own, own & release.history.objects(*HOOKS).keys()
+
+    if (theirs := created_and_left(helm)) != (ours := created_and_left(run)):
+        yield f"{run.name} creates and leaves the hooks {ours}, and Helm {theirs}."
 
 
 # --- The order of hooks and writes ----------------------------------------------------------------
@@ -156,16 +205,24 @@ def _early_or_late_changes(run: Release) -> Iterator[str]:
     jobs = [entry for before, entry in run.changes("Job") if before is None]
     failed = (entry for _, entry in run.changes("Job") if _has_failed_in(run, entry))
     if any("pre-upgrade" in _phases(entry.body) for entry in failed):
-        for before, entry in run.changes(*ORDINARY):
+        for before, entry in run.changes(*{*ORDINARY} - {AUTOSCALER}):
             if before is None or entry.type == "DELETED" or _stored(before) != _stored(entry.body):
                 yield f"{entry.name} is written, although a pre-upgrade hook has failed."
     for _, entry in run.changes(*ORDINARY):
-        if entry.type == "DELETED" and any(job.at > entry.at for job in jobs):
+        if (
+            entry.type == "DELETED"
+            and entry.name != _AUTOSCALER
+            and any(job.at > entry.at for job in jobs)
+        ):
             yield f"{entry.name} is deleted before the last hook has started."
     written = _written(run)
     for job in (job for job in jobs if _phases(job.body) == "post-upgrade"):
         for name, workload in run.history.objects(*WORKLOADS, at=job.at).items():
-            if name in written and not is_rolled_out(workload):
+            if (
+                name in written
+                and not is_rolled_out(workload)
+                and not _is_autoscaled(run, workload)
+            ):
                 yield f"{job.name} starts before the rollout of {name} is complete."
 
 
@@ -186,6 +243,8 @@ def _needless_pods(helm: Release, runs: list[Release]) -> Iterator[str]:
     history, start = runs[-1].history, runs[0].start
     wanted = helm.history.objects(*WORKLOADS)
     for name, workload in history.objects(*WORKLOADS, at=start).items():
+        if any(_is_autoscaled(run, workload) for run in runs):
+            continue
         for old, new in pairwise(_pods_of(workload, history)):
             old_template, new_template = (
                 _template(history.objects(*WORKLOADS, at=pod.at).get(name)) for pod in (old, new)
@@ -196,6 +255,12 @@ def _needless_pods(helm: Release, runs: list[Release]) -> Iterator[str]:
             has_changed_key = any(_read_by(old, history, each.at) != read for each in versions)
             if new.at > start and not (is_updated or has_changed_key):
                 yield f"{name} gets a new pod without a change to its template or its keys."
+
+
+def _is_autoscaled(run: Release, workload: JsonObject) -> bool:
+    """Whether an autoscaler can have added pods during a run."""
+    has_autoscaler = _AUTOSCALER in run.history.objects(AUTOSCALER, at=run.start) | run.ordinary
+    return has_autoscaler and workload["spec"]["template"]["metadata"]["labels"]["part"] == "web"
 
 
 def _outdated_pods(helm: Release, history: History) -> Iterator[str]:
@@ -213,8 +278,8 @@ def _outdated_pods(helm: Release, history: History) -> Iterator[str]:
 def _pods_of(workload: JsonObject, history: History) -> list[Entry]:
     """Return the creation of each pod that a workload of this name has had."""
     created = (entry for before, entry in history.changes("Pod") if before is None)
-    name = workload["metadata"]["name"]
-    pods = [pod for pod in created if pod.body["metadata"]["labels"].get("app") == name]
+    selected = workload["spec"]["selector"]["matchLabels"].items()
+    pods = [pod for pod in created if selected <= pod.body["metadata"]["labels"].items()]
     if workload["kind"] != "StatefulSet":
         return pods
     return [pod for pod in pods if not _is_deleted_by_mistake(pod, history)]

@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from random import Random
 
 import yaml
 
@@ -16,15 +17,14 @@ from tests.support.cluster.caller import RejectedError, place
 from tests.support.cluster.pipeline import guide_command
 from tests.support.cluster.plugin import People
 from tests.support.cluster.team import JsonObject, Team, condition
-from tests.support.eventually import eventually
+from tests.support.eventually import eventually, is_rolled_out
 from tests.support.services.helm import Helm
-from tests.twin.chart_weeks.journal import ORDINARY, WORKLOADS, Journal, name_of
+from tests.twin.chart_weeks.journal import AUTOSCALER, ORDINARY, WORKLOADS, Journal, name_of
 from tests.twin.chart_weeks.oracle import Oracle, Release
-from tests.twin.chart_weeks.week import EXPIRY, POST, Commit, Week
+from tests.twin.chart_weeks.week import EXPIRY, POST, PRE, Commit, Week
 
 _CHART = str(Path(__file__).with_name("chart"))
-_SECOND_FILE = ("worker", "report", "ingress")
-"""With the post-upgrade hooks. The first file has the ConfigMap, and the workloads that mount it."""
+_STUCK_AFTER = "20s"
 
 
 @dataclass
@@ -46,18 +46,31 @@ class Player:
     _oracle: Oracle = field(default_factory=Oracle)
     _approved: set[tuple[str, str]] = field(default_factory=set)
     """The name of each approved request, with the digest of its plan."""
+    _deletions: list[str] = field(default_factory=list)
+    """The objects, other than hooks, that the approved plans delete."""
 
     def play(self, week: Week) -> None:
         self._install(week)
+        random = Random(week.seed)
         for number, commit in enumerate(week.commits):
             self.played.story.append(f"Commit {number}: {commit}")
+            if random.random() < 0.4:
+                self._delete_requests(random)
             helm, runs = self._release(commit)
             faults = self._oracle.faults(helm, runs)
             if not self._approved:
                 faults.append("The first run after Helm has proposed nothing.")
             if faults:
-                logs = (f"{run.file}:\n{textwrap.indent(run.log, '  | ')}" for run in runs)
+                logs = (f"{run.name}:\n{textwrap.indent(run.log, '  | ')}" for run in runs)
                 self.played.faults.append("\n".join((f"## Commit {number}", *faults, *logs)))
+
+    def _delete_requests(self, random: Random) -> None:
+        """Delete finished requests, as the archive and the expiry of dry runs do."""
+        for name, item in sorted(self.team.requests().items()):
+            if item["status"].get("completedOn") and random.random() < 0.7:
+                self.team.delete("ApprovalRequest", name)
+                self._oracle.forget(item["metadata"]["labels"]["countersign.dev/release"])
+        self.played.story.append("  Finished requests are deleted.")
 
     def _install(self, week: Week) -> None:
         self._write_values(week.commits[0])
@@ -65,6 +78,7 @@ class Player:
             teams = (self.team, self.twin)
             for done in pool.map(lambda team: self._helm(team, "install", "--wait"), teams):
                 assert done.returncode == 0, done.stderr
+        _await_autoscaler(self.team)
         if week.has_records:
             manifest = self._helm(self.team, "template", "--no-hooks").stdout
             command = ("apply", "set-last-applied", "--create-annotation", "-f", "-")
@@ -81,8 +95,8 @@ class Player:
         runs: list[Release] = []
         with ThreadPoolExecutor() as pool:
             upgrade = pool.submit(self._upgrade, commit, objects)
-            for file, text in _files(commit, rendered.stdout).items():
-                runs.append(self._run(file, text))
+            for release, text in _files(commit, rendered.stdout).items():
+                runs.append(self._run(commit, release, text))
                 if runs[-1].status:
                     break
             return upgrade.result(), runs
@@ -91,11 +105,14 @@ class Player:
 
     def _upgrade(self, commit: Commit, objects: list[JsonObject]) -> Release:
         start = self.journal.history(self.twin).end
-        done = self._helm(self.twin, "upgrade", "--wait")
+        # Without force, Helm 4 cannot take back the replicas from an autoscaler.
+        timeout = [f"--timeout={_STUCK_AFTER}"] * commit.is_stuck
+        done = self._helm(self.twin, "upgrade", "--wait", "--force-conflicts", *timeout)
         # Any other result, such as a timeout, would make Helm no oracle.
         assert bool(done.returncode) == bool(commit.broken_hooks), f"Helm: {done.stderr}"
         if done.returncode == 0:
             self._delete_orphans(set(map(name_of, objects)))
+        _await_autoscaler(self.twin)
         return Release(objects, done.returncode, start, self.journal.history(self.twin))
 
     def _delete_orphans(self, rendered: set[str]) -> None:
@@ -114,10 +131,18 @@ class Player:
 
     # --- The pipeline -----------------------------------------------------------------------------
 
-    def _run(self, file: str, text: str) -> Release:
+    def _run(self, commit: Commit, release: str, text: str) -> Release:
+        file = Path(f"files-{commit.folder}", f"{release}.yaml")
+        (self.folder / file.parent).mkdir(exist_ok=True)
         (self.folder / file).write_text(text)
         start, approved = self.journal.history(self.team).end, len(self._approved)
-        with self._started(file) as process:
+        self._deletions.clear()
+        command = [
+            str(file) if word == "release/" else word for word in guide_command("1h", release)
+        ]
+        with self._started(
+            command + [f"--verify-timeout={_STUCK_AFTER}"] * commit.is_stuck
+        ) as process:
             while process.poll() is None:
                 eventually(
                     lambda: self._approve() or process.poll() is not None,
@@ -126,13 +151,14 @@ class Player:
         status, plans = process.returncode, len(self._approved) - approved
         outcome = f"{'failed' if status else 'passed'} with {plans} approved plans"
         self.played.outcomes.append(outcome)
-        self.played.story.append(f"  {file} has {outcome}.")
+        self.played.story.append(f"  {release} has {outcome}.")
         objects = [body for body in yaml.load_all(text, yaml.CSafeLoader) if body]
-        return Release(objects, status, start, self.journal.history(self.team), file, self.log)
+        _await_autoscaler(self.team)
+        facts = release, self.log, PRE not in commit.failures, frozenset(self._deletions)
+        return Release(objects, status, start, self.journal.history(self.team), *facts)
 
     @contextmanager
-    def _started(self, file: str) -> Iterator[subprocess.Popen[bytes]]:
-        command = [file if word == "release/" else word for word in guide_command()]
+    def _started(self, command: list[str]) -> Iterator[subprocess.Popen[bytes]]:
         with (
             (self.folder / "log").open("w") as log,
             subprocess.Popen(
@@ -159,25 +185,43 @@ class Player:
         """Approve each new plan. Returns whether there was one."""
         path, fields = place("ApprovalRequest", self.team.namespace), "status.completedOn="
         items = self.team.by("admin").ask("GET", path, fieldSelector=fields).accepted()["items"]
-        waiting = filter(_awaits_approvers, items)
-        plans = {(item["metadata"]["name"], item["status"]["plan"]["digest"]) for item in waiting}
-        new = plans - self._approved
-        for name, _ in new:
-            self.team.approve(name)
-        self._approved |= new
-        return bool(new)
+        count = len(self._approved)
+        for item in filter(_awaits_approvers, items):
+            name, plan = item["metadata"]["name"], item["status"]["plan"]
+            if (name, plan["digest"]) not in self._approved:
+                self._approved.add((name, plan["digest"]))
+                self._deletions += _deleted_by(plan)
+                self.team.approve(name)
+        return len(self._approved) > count
 
     # --- The end ----------------------------------------------------------------------------------
 
     def clean_up(self) -> None:
         for team in (self.team, self.twin):
             team.clean_up()
-            self._delete(team, *WORKLOADS, "Job", "CronJob")
+            self._delete(team, AUTOSCALER, *WORKLOADS, "Job", "CronJob")
 
     def _delete(self, team: Team, *kinds: str) -> None:
         for kind in kinds:
             options = {"propagationPolicy": "Background"}
             team.by("admin").ask("DELETE", place(kind, team.namespace), options).accepted()
+
+
+def _deleted_by(plan: JsonObject) -> list[str]:
+    deletions = (step for step in plan["steps"] if step["operation"]["type"] == "DeleteResource")
+    targets = (step["target"] for step in deletions if "hook" not in step)
+    return [f"{target['kind']}/{target['name']}" for target in targets]
+
+
+def _await_autoscaler(team: Team) -> None:
+    for autoscaler in team.every(AUTOSCALER):
+        kind, name = map(autoscaler["spec"]["scaleTargetRef"].get, ("kind", "name"))
+
+        def is_scaled(kind: str = kind, name: str = name) -> bool:
+            live = team.find(kind, name)
+            return not live or (live["spec"]["replicas"] == 2 and is_rolled_out(live))
+
+        eventually(is_scaled, what=f"the autoscaler of {team.namespace}")
 
 
 def _awaits_approvers(item: JsonObject) -> bool:
@@ -188,15 +232,15 @@ def _awaits_approvers(item: JsonObject) -> bool:
 
 
 def _files(commit: Commit, rendered: str) -> dict[str, str]:
-    """Return the text of each of a commit's files, by name."""
-    if len(commit.files) == 1:
-        return {commit.files[0]: rendered}
+    """Return the text of each of a commit's files, by its release."""
+    if len(commit.releases) == 1:
+        return {commit.releases[0]: rendered}
     hooks = commit.values["hooks"]
-    later = {*_SECOND_FILE, *(name for name, hook in hooks.items() if hook["phases"] == POST)}
+    later = {*commit.in_second, *(name for name, hook in hooks.items() if hook["phases"] == POST)}
     objects = [body for body in yaml.load_all(rendered, yaml.CSafeLoader) if body]
     first = [body for body in objects if body["metadata"]["name"] not in later]
     second = [body for body in objects if body["metadata"]["name"] in later]
-    return dict(zip(commit.files, map(yaml.safe_dump_all, (first, second)), strict=True))
+    return dict(zip(commit.releases, map(yaml.safe_dump_all, (first, second)), strict=True))
 
 
 def play(cluster: Cluster, journal: Journal, parent: Path, week: Week) -> Played:

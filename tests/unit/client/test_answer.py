@@ -303,7 +303,9 @@ async def test_the_deletion_of_an_object_before_its_file_is_no_other_content():
     files = {"operation": apply(*Files(web="2").objects, forceConflicts=True)}
     runs = []
     for steps in ([files], [{"action": "kubectl delete deployment/worker"}, files]):
-        body = bodies.as_dry_run(bodies.marked({"metadata": {}, "spec": {"steps": steps}}, None))
+        body = bodies.as_dry_run(
+            bodies.of_run({"metadata": {}, "spec": {"steps": steps}}, "web", None)
+        )
         runs.append(Run.of((await shop.create(body)).request))
     assert runs[0].content == runs[1].content
 

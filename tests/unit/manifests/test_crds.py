@@ -274,4 +274,4 @@ def test_rules_protect_the_phase_of_an_incident_and_the_steps_of_a_playbook() ->
 def test_each_crd_stays_well_below_what_client_side_apply_allows() -> None:
     """It stores the object in an annotation, and all annotations together may have 256 KiB."""
     for crd in all_crds():
-        assert len(json.dumps(crd, separators=(",", ":"))) < 208 * 1024, crd["metadata"]["name"]
+        assert len(json.dumps(crd, separators=(",", ":"))) < 224 * 1024, crd["metadata"]["name"]

@@ -3,9 +3,10 @@
 from functools import partial
 
 from countersign.client.api import Client
-from countersign.client.granted import ACCOUNT, GROUP, Grants, Subject, allows
+from countersign.client.granted import ACCOUNT, GROUP, Grants, Subject
 from countersign.client.permitted import PermittedReader
 from countersign.client.transport.gather import gather
+from countersign.cluster.access import allows
 from countersign.cluster.connection import METADATA_ONLY
 from countersign.cluster.discovery import served
 from countersign.cluster.interface import ObjectPath

@@ -21,6 +21,7 @@ from countersign.operations.model.target import KIND_PATTERN
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER
 from countersign.schema.models import is_plainly_several_lines
+from countersign.schema.resources import RELEASE
 from countersign.text.documents import (
     MAX_VALUES,
     DocumentError,
@@ -182,6 +183,7 @@ def remove_live_metadata(manifest: JsonObject) -> None:
         metadata.pop(key, None)
     for key in (STAMP, LAST_APPLIED):
         part(metadata, "annotations").pop(key, None)
+    part(metadata, "labels").pop(RELEASE, None)
 
 
 def kustomization_error(name: str) -> ClientError:

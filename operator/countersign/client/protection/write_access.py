@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from countersign.client.api import Client
-from countersign.client.granted import ACCOUNT, GROUP, Grants, Subject, allows
+from countersign.client.granted import ACCOUNT, GROUP, Grants, Subject
 from countersign.client.impersonators import (
     AUTHENTICATION,
     account_name,
@@ -16,6 +16,7 @@ from countersign.client.impersonators import (
 from countersign.client.permitted import PermittedReader
 from countersign.client.protection.writers import Exemption, Writer, exemption, writer_for
 from countersign.client.transport.gather import gather
+from countersign.cluster.access import allows
 from countersign.cluster.discovery import served
 from countersign.cluster.interface import JsonObject, ObjectPath
 from countersign.cluster.kinds import BUILT_IN

@@ -4,7 +4,7 @@ It is pure. A run asks it again after each step, also after its own request has 
 first run and its retry are judged alike.
 """
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import dropwhile
 
@@ -15,6 +15,7 @@ from countersign.api.step_states import Step
 from countersign.client.goal import Goal
 from countersign.client.releases.restarts import Restarts, restarted_by
 from countersign.client.releases.runs import (
+    History,
     Key,
     Run,
     changed_objects,
@@ -24,13 +25,13 @@ from countersign.client.releases.runs import (
     is_first_dry_run,
     is_recent,
     objects_of,
-    releases_of,
 )
 from countersign.client.waiting import has_reached, is_unseen
 from countersign.evidence.changes.change_state import change_state_of, step_state_of
 from countersign.evidence.results.readings import readings_of
 from countersign.operations.model.change import REPLICAS, Change, is_hidden
 from countersign.operations.model.field_path import FieldPath
+from countersign.operations.model.leftover import Fate, Leftover
 from countersign.operations.model.plan import Plan, PresentHealth
 from countersign.operations.model.plan_step import PlanStep
 from countersign.operations.reverse.dependencies import is_created
@@ -45,7 +46,7 @@ class Situation:
     """What a run knows. ``plan`` is that of its latest dry run, and ``others`` were read after it.
 
     ``own`` are the requests that the run has followed, and that have reached its goal. ``goal`` is
-    None if it waits for nothing. ``follows_helm`` is whether Helm has made the last release.
+    None if it waits for nothing.
     """
 
     run: Run
@@ -53,9 +54,18 @@ class Situation:
     goal: Goal | None
     others: Sequence[ApprovalRequest] = ()
     own: Sequence[ApprovalRequest] = ()
-    follows_helm: bool = False
-    to_delete: Collection[ObjectKey] = ()
-    """The workloads whose deletion the run will propose, as far as they need a restart."""
+    history: History = History()  # noqa: RUF009 - a named tuple
+
+    @property
+    def to_delete(self) -> tuple[Leftover, ...]:
+        """The leftovers that hold no data, and whose deletion no approver has denied."""
+        denied = {*objects_of(request) for request in self.history.denials}
+        without_data = (left for left in self.plan.leftovers or () if left.fate is not Fate.NAME)
+        return tuple(left for left in without_data if left.target.identity not in denied)
+
+    @property
+    def restarts(self) -> Restarts:
+        return Restarts.of(self.plan, {leftover.target.key for leftover in self.to_delete})
 
 
 @dataclass(frozen=True)
@@ -92,10 +102,21 @@ class Propose:
 
 
 @dataclass(frozen=True)
+class DeleteFirst:
+    """Propose to delete the autoscalers that would take the files' replicas, and ask again."""
+
+    leftovers: tuple[Leftover, ...]
+
+
+@dataclass(frozen=True)
 class Pass:
-    """``seen`` is None if the goal needs no health, or the run's own request has shown it."""
+    """Pass, once an approver has decided on the deletion of any ``leftovers``.
+
+    ``seen`` is None if the goal needs no health, or the run's own request has shown it.
+    """
 
     seen: PresentHealth | None = None
+    leftovers: tuple[Leftover, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -150,12 +171,15 @@ class NotHealthy:
 type Failure = (
     Outdated | Blocked | ChangedSince | NotRestarted | EndedBadly | MaybeUnread | NotHealthy
 )
-type Answer = Cancel | Await | Follow | Repeat | Propose | Pass | Failure
+type Answer = Cancel | Await | Follow | Repeat | DeleteFirst | Propose | Pass | Failure
 
 
 def answer_for(situation: Situation) -> Answer:
     """Return the first that applies: about other requests, about the objects, about the health."""
-    return _about_requests(situation) or _about_objects(situation) or _about_health(situation)
+    answer = _about_requests(situation) or _about_objects(situation) or _about_health(situation)
+    if isinstance(answer, Pass) and situation.to_delete:
+        return outdated(situation) or Pass(answer.seen, situation.to_delete)
+    return answer
 
 
 # --- Other requests -------------------------------------------------------------------------------
@@ -219,14 +243,14 @@ def _earlier_run(run: Run, request: ApprovalRequest) -> Run | None:
 def _supersedes(run: Run, request: ApprovalRequest) -> bool:
     """Whether canceling a pending request loses nothing that the run does not replace."""
     other = _earlier_run(run, request)
-    if other is None or not run.is_of_same_pipeline(other) or other.content == run.content:
+    if other is None or other.release != run.release or other.content == run.content:
         return False
     # Approvers have decided about a request that only waits for its time.
     has_approvals = request.current_plan is not None and not request.status.missing_signatures
     if is_cleanup(request):  # The run proposes again to delete what its files still lack.
         return not has_approvals and not objects_of(request).isdisjoint(run.content)
     steps = (step.planned for step in request.steps if step.planned.stays_applied)
-    lasting = (step for step in steps if not (step.is_hook_job or step.operation.is_restart))
+    lasting = (step for step in steps if not (step.clears_hook or step.operation.is_restart))
     existing = (step for step in lasting if not is_created(step))
     return not has_approvals and all(step.target.identity in run.content for step in existing)
 
@@ -235,8 +259,9 @@ def _supersedes(run: Run, request: ApprovalRequest) -> bool:
 
 
 def _about_objects(situation: Situation) -> Answer | None:
-    plan, own = situation.plan, situation.own
-    restarts = Restarts.of(plan, situation.to_delete)
+    own, restarts = situation.own, situation.restarts
+    if first := tuple(left for left in situation.to_delete if left.fate is Fate.DELETE_FIRST):
+        return outdated(situation) or DeleteFirst(first)
     if own:
         if changed := tuple(_changed_since(situation)):
             return ChangedSince(changed)
@@ -250,22 +275,21 @@ def _about_objects(situation: Situation) -> Answer | None:
 
 
 def has_news(situation: Situation) -> bool:
-    """Whether the files need a request, apart from restarts.
-
-    The first release after Helm's always does, so that later runs know what it has had.
-    """
-    if situation.plan.does_more_than_hooks or (situation.follows_helm and situation.run.files):
+    """Whether the files need a request, apart from restarts."""
+    plan, last = situation.plan, situation.history.last_release
+    if plan.does_more_than_hooks:
         return True
-    last = releases_of(situation.run, situation.others)[-1:]
-    ran = [step for request in last for step in request.steps if _runs_hook(step.planned)]
+    ran: list[Step] = []
+    if last is not None and (last_plan := last.status.plan):
+        ran = [step for step in last.steps if _runs_hook(last_plan, step.planned)]
     if any(step.state != "Succeeded" for step in ran):
         return True
-    wanted = [step.operation.written() for step in situation.plan.steps if _runs_hook(step)]
+    wanted = [step.operation.written() for step in plan.steps if _runs_hook(plan, step)]
     return bool(wanted) and wanted != [step.planned.operation.written() for step in ran]
 
 
-def _runs_hook(step: PlanStep) -> bool:
-    return step.is_hook_job and not step.is_deletion
+def _runs_hook(plan: Plan, step: PlanStep) -> bool:
+    return plan.is_repeated(step) and not step.is_deletion
 
 
 def outdated(situation: Situation) -> Outdated | None:
@@ -278,7 +302,7 @@ def _is_of_newer_run(run: Run, request: ApprovalRequest) -> bool:
     other = Run.of(request)
     if other is None or other.started <= run.started or not _has_whole_content(request):
         return False
-    return run.is_of_same_pipeline(other) and other.content != run.content
+    return other.release == run.release and other.content != run.content
 
 
 def _has_whole_content(request: ApprovalRequest) -> bool:
@@ -324,7 +348,7 @@ def _about_health(situation: Situation) -> Answer:
         return Pass()
     results = (_bad_result_on(key, situation, goal) for key in situation.run.content)
     request = next(filter(None, results), None)
-    left = Restarts.of(situation.plan, situation.to_delete).left
+    left = situation.restarts.left
     if left and goal is Goal.HEALTHY and (request is None or request.phase is Phase.SUCCEEDED):
         return MaybeUnread(left)
     if request is not None:

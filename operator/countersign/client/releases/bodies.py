@@ -9,42 +9,50 @@ from countersign.api.approval_request_spec import DESCRIPTION_LIMIT, MAX_REQUEST
 from countersign.client.errors import ClientError
 from countersign.client.proposing.manifests import ManifestFile, combined
 from countersign.client.releases.restarts import Restarts
-from countersign.client.releases.runs import FILES, LEAVING, STARTED, Run
+from countersign.client.releases.runs import CONTENT, LEAVING, STARTED, Run
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.bases.manifest import read_manifest
 from countersign.operations.model.change import digest_of
+from countersign.operations.model.leftover import Fate, Leftover
 from countersign.operations.model.operation import MAX_TARGETS
-from countersign.operations.model.target import ObjectReference
+from countersign.schema.models import format_time
 from countersign.schema.object_key import listing
-from countersign.schema.resources import ADDED_RESTARTS
+from countersign.schema.resources import ADDED_RESTARTS, RELEASE, UNNAMED_RELEASE
 from countersign.text.untrusted import clip
 from countersign.view.restarts import restart_commands
 
-DRY_RUN_PREFIX = "dry-run-"
-CLEANUP_PREFIX = "delete-removed-"
+DRY_RUN_PREFIX, CLEANUP_PREFIX, RESTART_PREFIX = "dry-run-", "delete-removed-", "restart-"
 _REMOVED = "The pipeline's files no longer have these objects."
+_REMOVED_FIRST = (
+    "The pipeline's files no longer have this autoscaler, and they set the replicas. It is deleted "
+    "before they are released, and no rollback of that release restores it."
+)
 _OVERDUE = (
     "An earlier request has changed a ConfigMap, and the pods of {names} have not been restarted "
     "since. A rollback of this request will not restore that ConfigMap."
 )
 
 
-def of_run(body: JsonObject, arguments: Collection[str]) -> JsonObject:
-    """Return a copy whose manifests take the place of Helm's. ``arguments`` have named them."""
+def of_run(body: JsonObject, release: str, arguments: str | None) -> JsonObject:
+    """Return a copy for a run's first dry run, whose files are those of a release.
+
+    ``arguments`` is the digest after which the release is named, unless it has a name of its own.
+    """
     copy = deepcopy(body)
+    _annotate(copy, {STARTED: "", CONTENT: digest_of(_take_steps(deepcopy(body)))})
+    _annotate(copy, {UNNAMED_RELEASE: arguments} if arguments else {})
+    copy["metadata"]["labels"] = {**part(copy, "metadata", "labels"), RELEASE: release}
     for step in copy["spec"].get("steps") or [copy["spec"]]:
         if _applies_files(step) and step["operation"]["apply"].get("clientSide"):
-            step["operation"]["apply"]["replacesHelm"] = True
-    if arguments:  # A digest reveals no path of the requester's machine.
-        _annotate(copy, {FILES: digest_of(sorted(arguments))})
+            step["operation"]["apply"]["release"] = release
     return copy
 
 
-def marked(body: JsonObject, run: Run | None) -> JsonObject:
-    """Return a copy with the annotations of its run. ``run`` is None for its first dry run."""
+def started(body: JsonObject, run: Run) -> JsonObject:
+    """Return a copy for the further requests of a run."""
     copy = deepcopy(body)
-    _annotate(copy, run.annotations if run else {STARTED: ""})
+    _annotate(copy, {STARTED: ",".join(map(format_time, run.started))})
     return copy
 
 
@@ -98,29 +106,31 @@ def with_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
 
 def only_restarts(body: JsonObject, restarts: Restarts) -> JsonObject:
     """Return a second request for a run whose first one has left old pods."""
-    return with_restarts(_further_request(body, "restart-"), restarts)
+    return with_restarts(_further_request(body, RESTART_PREFIX), restarts)
 
 
-def cleanup(body: JsonObject, targets: Sequence[ObjectReference]) -> JsonObject:
+def cleanup(body: JsonObject, leftovers: Sequence[Leftover]) -> JsonObject:
     """Return the request that deletes what the files of ``body`` lack. No policy approves it."""
-    copy, steps = _further_request(body, CLEANUP_PREFIX), list[JsonObject]()
-    for namespace in dict.fromkeys(target.namespace for target in targets):
-        names = [resource_name(target) for target in targets if target.namespace == namespace]
-        options = "--ignore-not-found" + (f" -n {namespace}" if namespace else "")
-        for some in batched(names, MAX_TARGETS, strict=False):
-            steps.append({"action": f"kubectl delete {' '.join(some)} {options}"})
+    copy = _further_request(body, CLEANUP_PREFIX)
+    deletion = {"type": "DeleteResource", "deleteResource": {"release": _release_of(body)}}
+    targets = (
+        leftover.target.to_json(only={"api_version", "kind", "name"}) for leftover in leftovers
+    )
+    steps = [
+        {"operation": deletion | {"targets": list(batch)}}
+        for batch in batched(targets, MAX_TARGETS, strict=False)
+    ]
     spec = copy["spec"]
     spec |= {"steps": steps} if steps[1:] else steps[0]
     spec.setdefault("requiredSignatures", 1)
-    sentences = " ".join(filter(None, (_REMOVED, spec.get("description"))))
+    reason = _REMOVED_FIRST if leftovers[0].fate is Fate.DELETE_FIRST else _REMOVED
+    sentences = " ".join(filter(None, (reason, spec.get("description"))))
     spec["description"] = clip(sentences, DESCRIPTION_LIMIT)
     return copy
 
 
-def resource_name(target: ObjectReference) -> str:
-    """Name an object as kubectl's commands do: ``cronjob/cleanup``."""
-    group = f".{target.group}" if target.is_custom else ""
-    return f"{target.kind.lower()}{group}/{target.name}"
+def _release_of(body: JsonObject) -> str:
+    return str(body["metadata"]["labels"][RELEASE])
 
 
 def _further_request(body: JsonObject, prefix: str) -> JsonObject:

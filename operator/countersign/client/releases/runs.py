@@ -1,30 +1,27 @@
 """A run of a pipeline, and how its requests show which run has made them.
 
-Anyone who can patch a request can edit its annotations. They only decide what a run does with the
-requests of its own requester, who may cancel those anyway.
+Anyone who can patch a request can edit its labels and annotations. A run cancels only the requests
+of its own requester, who may cancel those anyway, and it deletes nothing because of them.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
+from countersign.api.phase import Phase
 from countersign.client.goal import Goal
 from countersign.evidence.results.readings import RECENT
+from countersign.operations.model.change import digest_of
 from countersign.operations.model.plan import Plan
 from countersign.operations.model.target import Identity
-from countersign.operations.model.workloads import OF_RELEASES
-from countersign.schema.models import format_time
-from countersign.schema.object_key import ObjectKey, keys_in, listing
-from countersign.schema.resources import GROUP
+from countersign.schema.resources import GROUP, RELEASE, UNNAMED_RELEASE
 
 STARTED = f"{GROUP}/run-started"
 """The annotation with the ``Start`` of a run. It is empty in the run's first dry run."""
-RELEASES = f"{GROUP}/run-releases"
-"""The annotation that lists ``subjects_of`` the run, so that a list of only metadata has them."""
-FILES = f"{GROUP}/run-files"
-"""The annotation with a digest of the run's ``-f`` and ``-k`` arguments, if it has any."""
+CONTENT = f"{GROUP}/run-content"
+"""The annotation with a digest of the run's files and commands."""
 LEAVING = f"{GROUP}/run-leaves"
 """The annotation with the workloads that keep old settings, because the run then deletes them."""
 type Key = Identity
@@ -46,17 +43,14 @@ class Run:
     """One call of the command. ``content`` is what it wants of each object, apart from restarts."""
 
     requester: str | None
+    release: str
     started: Start
-    subjects: frozenset[ObjectKey]
     content: Mapping[Key, object]
-    files: str | None = None
 
     @classmethod
     def starting_with(cls, dry_run: ApprovalRequest, plan: Plan) -> Run:
         """Return the run whose first dry run has this plan."""
-        started = Start(dry_run.metadata.creation_timestamp, plan.planned_at)
-        requester, files = dry_run.spec.requested_by, files_of(dry_run)
-        return cls(requester, started, subjects_of(plan), content_of(dry_run), files)
+        return cls._of(dry_run, Start(dry_run.metadata.creation_timestamp, plan.planned_at))
 
     @classmethod
     def of(cls, request: ApprovalRequest) -> Run | None:
@@ -70,29 +64,28 @@ class Run:
             created, planned = map(datetime.fromisoformat, annotations[STARTED].split(","))
         except ValueError:
             return None
-        started = Start(created.replace(tzinfo=UTC), planned.replace(tzinfo=UTC))
-        requester, subjects = request.spec.requested_by, subjects_in(annotations)
-        return cls(requester, started, subjects, content_of(request), files_of(request))
+        return cls._of(request, Start(created.replace(tzinfo=UTC), planned.replace(tzinfo=UTC)))
 
-    @property
-    def annotations(self) -> dict[str, str]:
-        """The annotations of the run's further requests."""
-        started = ",".join(map(format_time, self.started))
-        return {STARTED: started, RELEASES: listing(sorted(self.subjects, key=str), ",")}
-
-    def is_of_same_pipeline(self, other: Run) -> bool:
-        """Two pipelines can share a requester and a ConfigMap, but no workload."""
-        return self.requester == other.requester and not self.subjects.isdisjoint(other.subjects)
-
-    def has_files_of(self, request: ApprovalRequest) -> bool:
-        """Whether a run of the same pipeline with the same arguments has made a request."""
-        other = Run.of(request)
-        is_same = other is not None and self.is_of_same_pipeline(other)
-        return is_same and self.files is not None and self.files == files_of(request)
+    @classmethod
+    def _of(cls, request: ApprovalRequest, started: Start) -> Run:
+        metadata, requester = request.metadata, request.spec.requested_by
+        arguments = (metadata.annotations or {}).get(UNNAMED_RELEASE)
+        release = (metadata.labels or {}).get(RELEASE) or name_after(requester, arguments)
+        return cls(requester, release, started, content_of(request))
 
 
-def files_of(request: ApprovalRequest) -> str | None:
-    return (request.metadata.annotations or {}).get(FILES)
+class History(NamedTuple):
+    """What a run still finds of its release's earlier requests."""
+
+    last_release: ApprovalRequest | None = None
+    """The latest one that has executed files."""
+    denials: Sequence[ApprovalRequest] = ()
+    """The deletions that approvers have denied for the files of this run."""
+
+
+def name_after(requester: str | None, arguments: str | None) -> str:
+    """Return the name of a release without ``--release``, given the digest of its arguments."""
+    return f"unnamed-{digest_of([requester, arguments]).removeprefix('sha256:')[:16]}"
 
 
 def goal_for(request: ApprovalRequest, goal: Goal) -> Goal:
@@ -111,43 +104,22 @@ def is_first_dry_run(request: ApprovalRequest) -> bool:
 
 
 def is_cleanup(request: ApprovalRequest) -> bool:
-    """Whether it is the request, or the dry run, with which a run deletes what its files lack."""
-    steps = request.steps
-    return bool(files_of(request) and steps) and all(step.planned.is_deletion for step in steps)
+    """Whether it is the request with which a run deletes what its files lack."""
+    return any(
+        step.planned.is_deletion and step.planned.operation.release for step in request.steps
+    )
 
 
-def releases_of(run: Run, requests: Iterable[ApprovalRequest]) -> list[ApprovalRequest]:
-    """Return the ended requests that have executed files of a run's pipeline, the latest last."""
-
-    def is_release(request: ApprovalRequest) -> bool:
-        plan = request.status.plan
-        is_own = request.spec.requested_by == run.requester and not request.spec.undoes
-        if plan is None or not (is_own and request.progress and request.phase.terminal):
-            return False
-        has_files = any(step.operation.manifest for step in plan.steps)
-        return has_files and not run.subjects.isdisjoint(subjects_of(plan))
-
-    now = run.started.planned
-    return sorted(filter(is_release, requests), key=lambda each: each.status.approved_at or now)
-
-
-def subjects_of(plan: Plan) -> frozenset[ObjectKey]:
-    """Name the workloads of a release, or all its objects if it has no workload."""
-    targets = [step.target for step in plan.steps if not step.operation.is_restart]
-    workloads = [target for target in targets if target.kind in OF_RELEASES]
-    return frozenset(target.key for target in workloads or targets)
-
-
-def subjects_in(annotations: Mapping[str, str]) -> frozenset[ObjectKey]:
-    return keys_in(annotations.get(RELEASES, ""))
+def is_denied(request: ApprovalRequest) -> bool:
+    """Whether an approver has denied a request. A policy's denial decides nothing about it."""
+    return request.phase is Phase.DENIED and not request.denied_by_policy
 
 
 def content_of(request: ApprovalRequest) -> dict[Key, object]:
     """Return the manifests and commands of a request, by object, whether they change it or not.
 
-    Restarts are left out, because a run adds them by the state of the cluster. So is the deletion
-    of a Job before its manifest, which is planned only if the Job exists. So are tests, whose pods
-    have another name in each request.
+    Restarts are left out, because a run adds them by the state of the cluster. So are the deletions
+    of hooks, which depend on that too, and tests, whose pods have another name in each request.
     """
     steps = [step.planned for step in request.steps]
     applied = {step.target.identity for step in steps if step.operation.manifest}

@@ -51,6 +51,7 @@ from countersign.lifecycle.execution.observation.url_baselines import record_url
 from countersign.lifecycle.execution.observation.url_checks import check_urls_at_the_end
 from countersign.lifecycle.execution.rollback.partial_rollback import choose_spared_steps
 from countersign.lifecycle.execution.rollback.recovery import recover
+from countersign.lifecycle.execution.steps.hooks import delete_hooks_after_failure
 from countersign.lifecycle.execution.steps.old_values import delete_saved_passwords
 from countersign.lifecycle.execution.steps.step_runner import StepRunner
 from countersign.lifecycle.execution.steps.waits import run_check, run_wait
@@ -63,6 +64,7 @@ log = structlog.get_logger()
 async def run_plan(execution: Execution, revert_watch: timedelta) -> None:
     """Run the plan until the journal has the outcome, and then take the last measurements."""
     await _take_turns(execution, revert_watch)
+    await delete_hooks_after_failure(execution)
     note_verified_workloads(execution)
     await count_untouched_workloads(execution)
     note_restored_request(execution)

@@ -12,10 +12,13 @@ from functools import partial
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.duration import format_duration
 from countersign.cluster.interface import Cluster
+from countersign.errors import RejectedError
 from countersign.lifecycle.planning.dry_runs.actions import parse_actions
+from countersign.lifecycle.planning.dry_runs.leftovers import leftovers_of
 from countersign.lifecycle.planning.dry_runs.new_users import UsersOutsideUndo
 from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.lifecycle.planning.effects.affected_workloads import with_affected
+from countersign.lifecycle.planning.effects.hook_peers import last_runs
 from countersign.lifecycle.planning.effects.present_health import with_present_health
 from countersign.lifecycle.planning.effects.risks import IsWriter, Rater
 from countersign.lifecycle.planning.effects.shown_changes import with_shown_changes
@@ -31,7 +34,6 @@ from countersign.lifecycle.planning.rollback.rollback_plan import RollbackPlanne
 from countersign.lifecycle.planning.sealing import sealed
 from countersign.lifecycle.planning.staleness import why_stale
 from countersign.lifecycle.planning.steps.action_planner import ActionPlanner, Wanted
-from countersign.lifecycle.planning.steps.hooks import last_runs
 from countersign.lifecycle.planning.steps.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.steps.waits import WaitPlanner
@@ -120,22 +122,28 @@ class Planner:
         earlier = StampedRequests(self._requests, request.metadata.namespace)
         restarts = NeededRestarts(self._cluster, request, earlier, now)
         users = UsersOutsideUndo(api, (operation for operation, _ in wanted))
-        actions = ActionPlanner(self._cluster, request, builder, waits, restarts, users)
-        await actions.add_all(iter(wanted))
+        leftovers = await leftovers_of(api, request, (operation for operation, _ in wanted))
+        actions = ActionPlanner(self._cluster, request, builder, waits, restarts, users, leftovers)
+        try:
+            await actions.add_all(iter(wanted))
+        except RejectedError as error:
+            raise leftovers.named_in(error) from error
         drafts = builder.drafts
         reject_look_alikes(change for _, draft in drafts for change in draft.changes)
         impact = await self._rater.impact(api, builder, is_verified=rollbacks.is_verified)
         cautions = await overwriting.cautions(builder.view, drafts)
         objects = changed_objects(request, drafts, cautions)
         cautions = await with_hold(api, request, objects, cautions)
-        rating = await self._rater.rate(request, builder, impact)
+        rating = await self._rater.rate(request, builder, impact, earlier)
         steps = _with_owner_steps(waits.added_to(builder.plan_steps(rating.assessor)), cautions)
         steps = _with_limits_of_tests(request, with_held_fields(request, steps, objects))
+        last_hooks = await last_runs(drafts, builder.hook_jobs, earlier)
         plan = Plan(
             digest=_NO_DIGEST,
             revision=revision,
             summary="",
-            steps=await with_shown_changes(api, steps, drafts, await last_runs(steps, earlier)),
+            steps=await with_shown_changes(api, steps, drafts, last_hooks),
+            leftovers=leftovers.beyond(steps) or None,
             blast_radius=impact.radius,
             managed_by=_distinct_and_clipped(caution.manager for caution in cautions),
             notes=tuple(dict.fromkeys(map(clip, waits.notes)))[:MAX_NAMES] or None,
@@ -146,6 +154,7 @@ class Planner:
             *await self._other_holds.warnings(request, objects, drafts, now),
             *(Notice.of("DoubtfulCheck", text) for text in waits.warnings),
             *builder.warnings,
+            *leftovers.warnings,
             *overwriting.warnings_of(cautions),
         )
         async with self._rater.measurements:
@@ -161,7 +170,7 @@ class Planner:
         builder = await draft.builder.with_rollbacks(
             RollbackPlanner.of(self._cluster, request, safeguards)
         )
-        rating = await self._rater.rate(request, builder, draft.impact)
+        rating = await self._rater.rate(request, builder, draft.impact, draft.restarts.earlier)
         # No stamp shows the deletion of a pod after a crash, so the journal is written ahead.
         deletes_pods_later = draft.plan.replaces_stuck_pods or any(step.is_test for step in steps)
         is_sequence = not draft.is_one_action or safeguards != NO_SAFEGUARDS or deletes_pods_later
@@ -201,7 +210,8 @@ class Planner:
 
     async def why_stale(self, request: ApprovalRequest, plan: Plan, now: datetime) -> str | None:
         """Return why an approved plan needs a new approval; None if it does not."""
-        return await why_stale(self._cluster, self._rater, request, plan, now)
+        earlier = StampedRequests(self._requests, request.metadata.namespace)
+        return await why_stale(self._cluster, self._rater, earlier, request, plan, now)
 
     def _with_observation(self, request: ApprovalRequest, plan: Plan) -> Safeguards:
         """Return the safeguards with the observation that a plan gets even if no one has asked.
@@ -219,9 +229,9 @@ class Planner:
 
 
 def _has_order(request: ApprovalRequest, wanted: Sequence[Wanted]) -> bool:
-    """Whether a request has steps, checks or hooks."""
+    """Whether a request has steps, checks, hooks or waves."""
     has_checks = any(isinstance(action.meaning, Wait) for action in parse_actions(request))
-    return bool(request.spec.steps) or has_checks or any(own.has_hooks for own, _ in wanted)
+    return bool(request.spec.steps) or has_checks or any(own.has_stages for own, _ in wanted)
 
 
 def _with_owner_steps(

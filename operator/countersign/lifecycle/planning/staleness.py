@@ -5,7 +5,9 @@ from datetime import datetime, timedelta
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, Cluster
 from countersign.errors import RejectedError, StaleError
+from countersign.lifecycle.planning.dry_runs.leftovers import leftovers_of
 from countersign.lifecycle.planning.dry_runs.new_users import UsersOutsideUndo
+from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
 from countersign.lifecycle.planning.effects.risks import Rater, Rating
 from countersign.lifecycle.planning.rollback.rollback_plan import RollbackPlanner
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
@@ -17,7 +19,12 @@ _RISK_IS_CURRENT = timedelta(minutes=1)
 
 
 async def why_stale(
-    cluster: Cluster, rater: Rater, request: ApprovalRequest, plan: Plan, now: datetime
+    cluster: Cluster,
+    rater: Rater,
+    earlier: StampedRequests,
+    request: ApprovalRequest,
+    plan: Plan,
+    now: datetime,
 ) -> str | None:
     """Return why a plan needs a new approval, such as a higher risk; None if it does not.
 
@@ -25,7 +32,8 @@ async def why_stale(
     ``ApiError``.
     """
     api = cluster.acting_as(request.service_account)
-    if request.spec.undoes and (why := await _why_undo_is_stale(api, plan)):
+    why = await _why_undo_is_stale(api, plan) if request.spec.undoes else None
+    if why := why or await _why_release_needs_name(api, request, plan):
         return why
     # During a step it would be too late to find out, if an earlier one has made its change.
     must_match = len(plan.steps) > 1 or plan.is_sequence
@@ -40,13 +48,22 @@ async def why_stale(
         if not builder.drafts or (is_fresh and len(plan.steps) == 1 and plan.one_action):
             return None
         impact = await rater.impact(api, builder, is_verified=rollbacks.is_verified)
-        rating = await rater.rate(request, builder, impact)
+        rating = await rater.rate(request, builder, impact, earlier)
     except StaleError as error:
         return str(error)
     except RejectedError as error:
         # Otherwise, the execution meets the same error and reports it.
         return str(error) if must_match else None
     return _why_riskier(plan, request.status.risk_level, rating) or _new_deletion(plan, builder)
+
+
+async def _why_release_needs_name(api: Api, request: ApprovalRequest, plan: Plan) -> str | None:
+    """Another application with the same arguments may have been approved first."""
+    try:
+        await leftovers_of(api, request, (step.operation for step in plan.steps))
+    except RejectedError as error:
+        return str(error)
+    return None
 
 
 async def _why_undo_is_stale(api: Api, plan: Plan) -> str | None:

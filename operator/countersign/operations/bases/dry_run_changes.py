@@ -9,7 +9,9 @@ from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER, is_allocated, is_generated
 from countersign.operations.objects.hiding import differences
 from countersign.operations.objects.revisions import AUTOPILOT_RECORDS
+from countersign.schema.resources import RELEASE
 
+_RELEASE_LABEL = ("metadata", "labels", RELEASE)
 _ALLOCATED = "what the API server allocates"
 RECORD_RISK: Reason = (Risk.LOW, "only the record of the applied fields changes")
 
@@ -28,8 +30,16 @@ def changes_between(
 
 
 def without_record(changes: tuple[Change, ...]) -> tuple[Change, ...]:
-    """Leave out kubectl's copy of the manifest, because a plan shows the changes themselves."""
-    return tuple(change for change in changes if LAST_APPLIED not in change.path)
+    """Leave out what only records a file: kubectl's copy of it, and the label of its release."""
+    return tuple(
+        change
+        for change in changes
+        if LAST_APPLIED not in change.path and change.path != _RELEASE_LABEL
+    )
+
+
+def labels_release(changes: tuple[Change, ...]) -> bool:
+    return any(change.path == _RELEASE_LABEL for change in changes)
 
 
 def is_autopilot_record(change: Change) -> bool:
@@ -38,7 +48,7 @@ def is_autopilot_record(change: Change) -> bool:
 
 
 def is_only_record(changes: tuple[Change, ...]) -> bool:
-    """Whether kubectl's copy of the manifest changes, and nothing else."""
+    """Whether the record of a file changes, and nothing else."""
     return bool(changes) and not without_record(changes)
 
 

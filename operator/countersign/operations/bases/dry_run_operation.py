@@ -23,6 +23,7 @@ from countersign.operations.bases.dry_run_changes import (
     changes_between,
     is_autopilot_record,
     is_only_record,
+    labels_release,
     without_placeholders,
     without_record,
 )
@@ -69,6 +70,8 @@ from countersign.text.untrusted import clip, clip_before
 
 _FIELDS_NAMED = 3
 _LONGEST_FIELD = 80
+_LABELS_RELEASE = Phrase("Record the release of {name}")
+_UPDATES_RECORD = Phrase("Update the last-applied record of {name}")
 
 
 class DryRunOperation(Operation):
@@ -293,7 +296,7 @@ class DryRunOperation(Operation):
         if planned.target.uid is None:
             return Phrase("Create {kind} {name}").of(kind=planned.target.kind)
         if is_only_record(changes):
-            return Phrase("Update the last-applied record of {name}")
+            return _LABELS_RELEASE if labels_release(changes) else _UPDATES_RECORD
         if planned.changes and not changes:
             return Phrase("Change the version labels or checksums of {name}")
         if title := quantities_title(changes):

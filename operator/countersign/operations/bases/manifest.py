@@ -19,8 +19,9 @@ from countersign.operations.model.plan_format import MAX_STEPS
 from countersign.operations.model.target import KIND_PATTERN, Target
 from countersign.operations.objects.differences import LAST_APPLIED
 from countersign.operations.objects.fields import SET_BY_SERVER
+from countersign.operations.objects.hooks import is_hook
 from countersign.schema.models import is_our_group, is_our_key
-from countersign.schema.resources import GROUP
+from countersign.schema.resources import GROUP, RELEASE
 from countersign.text.documents import DocumentError, documents
 from countersign.text.untrusted import clip
 
@@ -29,7 +30,7 @@ TEST = f"{GROUP}/test"
 WITHOUT_SECRETS = """yq 'select(.kind != "Secret")'"""
 """A filter for a file or a pipe. docs/guides/helm.md has it too."""
 _IGNORED = (*SET_BY_SERVER, "deletionGracePeriodSeconds", "deletionTimestamp", "selfLink")
-_LONGEST = 64
+_LONGEST, _LONGEST_PREFIX = 64, 58
 
 
 def read_manifest(text: str) -> tuple[JsonObject, ...]:
@@ -110,10 +111,7 @@ def _cleaned(manifest: Any) -> JsonObject:
     if not isinstance(metadata, dict):
         raise _rejected(f"{clip(kind, _LONGEST)} has no metadata. Write metadata: {{name: …}}.")
     if "generateName" in metadata:
-        raise _rejected(
-            "generateName is not supported, because it creates a different object each time. "
-            "Remove it, and set metadata.name."
-        )
+        metadata = _with_fixed_name(manifest)
     name = _string(metadata, "name", f"metadata of {clip(kind, _LONGEST)}")
     what = f"{clip(kind, _LONGEST)} {clip(name, _LONGEST)}"
     if not re.fullmatch(KIND_PATTERN, kind):
@@ -133,6 +131,18 @@ def _cleaned(manifest: Any) -> JsonObject:
     cleaned = {key: value for key, value in manifest.items() if key != "status"}
     cleaned["metadata"] = _cleaned_metadata(metadata, what, may_be_test=is_test(manifest))
     return cleaned
+
+
+def _with_fixed_name(manifest: JsonObject) -> JsonObject:
+    """Return the metadata of a hook with a name. Each release then replaces its last run."""
+    metadata = dict(manifest["metadata"])
+    prefix = metadata.pop("generateName")
+    if not (is_hook(manifest) and isinstance(prefix, str)):
+        raise _rejected(
+            "generateName is supported only for hooks, because it creates a different object each "
+            "time. Remove it, and set metadata.name."
+        )
+    return metadata | {"name": metadata.get("name") or f"{prefix[:_LONGEST_PREFIX]}hook"}
 
 
 def _string(fields: JsonObject, field: str, of: str = "a document of the manifest") -> str:
@@ -163,7 +173,8 @@ def _cleaned_metadata(metadata: JsonObject, what: str, *, may_be_test: bool) -> 
             continue
         if not isinstance(kept[field], dict):
             raise _rejected(f"metadata.{field} of {what} is not a mapping. Write {{key: value}}.")
-        kept[field] = {key: value for key, value in kept[field].items() if key != STAMP}
+        entries = kept[field].items()  # An exported object has what its last request has added.
+        kept[field] = {key: value for key, value in entries if key not in (STAMP, RELEASE)}
         for key in kept[field]:
             if is_our_key(key) and not (may_be_test and (field, key) == ("annotations", TEST)):
                 message = (

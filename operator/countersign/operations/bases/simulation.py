@@ -106,9 +106,6 @@ class Simulation:
         if earlier is not None and earlier.changed is None:
             raise ApiError("an earlier step deletes the object", code=404, reason="NotFound")
         if earlier is not None and earlier.base is None:
-            # A hook with two phases is deleted once more, which needs no defaults.
-            if path in self._without_defaults and path.plural != "jobs":
-                raise unplannable(_CREATED_AGAIN)
             if path.subresource:
                 raise unplannable("an earlier step creates the object")
             return earlier.changed or {}

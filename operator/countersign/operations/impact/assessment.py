@@ -5,7 +5,7 @@ rules that hold for all operations. What is not known of an object, or of the po
 never lowers the risk. A disruption budget that cannot be read does not raise it.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
@@ -18,13 +18,15 @@ from countersign.operations.impact.dangerous_changes import (
     severity,
 )
 from countersign.operations.impact.data_loss import deletion_risk
+from countersign.operations.impact.hook_access import Peer, SharedAccess, shared_access
 from countersign.operations.impact.pod_code import account_of_new_code
 from countersign.operations.impact.pods.templates import PodTemplate
 from countersign.operations.impact.restarts import removed_keys, removed_keys_in_use
+from countersign.operations.model.affected_pods import NO_PODS
 from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.risk import Reason, Risk, highest
-from countersign.operations.model.target import Target
+from countersign.operations.model.target import FUTURE_UID, Identity, Target
 from countersign.operations.objects.node_access import node_access
 
 _PROTECTED_NAMESPACES = frozenset({"default", "countersign-system", "openshift"})
@@ -54,6 +56,8 @@ class Assessor:
     using: Sequence[Pod] = ()
     writers: Collection[ServiceAccount] = ()
     has_all_pods: bool = True
+    peers: Mapping[Identity, Sequence[Peer]] = field(default_factory=dict)
+    """What the Job of each hook may be compared with."""
     ignores_reading_files: bool = False
     """Whether the risk of a command stays as it is if its pod can only read files of its node."""
 
@@ -65,7 +69,15 @@ class Assessor:
         """
         if draft.is_rollback:
             return []
-        return dangers_of_draft(operation, draft, removed_keys_in_use(draft, self.using))
+        dangers = dangers_of_draft(operation, draft, removed_keys_in_use(draft, self.using))
+        shared = self._shared_access(operation, draft)
+        return [danger for danger in dangers if not shared or danger not in shared.dangers]
+
+    def _shared_access(self, operation: Operation, draft: Draft) -> SharedAccess | None:
+        peers = self.peers.get(draft.target.identity)
+        if not (peers and draft.live is None and draft.after):
+            return None
+        return shared_access(draft.after, dangers_of_draft(operation, draft), peers)
 
     def reaches_node(self, operation: Operation, draft: Draft) -> bool | None:
         """Whether the pods of a workload, or those that use a ConfigMap, have access to their node.
@@ -113,6 +125,8 @@ class Assessor:
     def _assess(
         self, operation: Operation, draft: Draft, dangers: Sequence[DangerousChange]
     ) -> Assessment:
+        if operation.is_deletion and draft.target.uid == FUTURE_UID and not draft.deletes:
+            return Assessment(Risk.LOW, ("it deletes what an earlier step creates",))
         deletion = deletion_risk(operation, draft)
         base, why = highest(*filter(None, (deletion, *self._levels(operation, draft, dangers))))
         raised = list(filter(None, self._aggravations(operation, draft, dangers)))
@@ -132,8 +146,10 @@ class Assessor:
             rule = danger.rule
             if rule.at_least is not Risk.LOW and not (is_reverse and rule.spares_reverse):
                 yield rule.at_least, danger.clause
+        if shared := self._shared_access(operation, draft):
+            yield shared.risk
         yield operation.risk_of(draft)
-        if self.radius.all_replicas:
+        if self.radius.all_replicas and self._may_stop_all_replicas(operation, draft):
             yield Risk.HIGH, "a workload loses all its ready replicas"
         if not self.has_all_pods and removed_keys(draft):
             yield Risk.HIGH, "a key is removed, and the pods that may use it cannot be listed"
@@ -151,8 +167,17 @@ class Assessor:
         yield next((danger.clause for danger in dangers if danger.rule.raises), None)
         if self.writers and (account := account_of_new_code(operation, draft)) in self.writers:
             yield f"its pods run as {account}, a writer of a protected namespace"
-        if self.radius.disruption_budgets:
+        if self.radius.disruption_budgets and _may_stop_pods(operation, draft):
             yield "it violates a PodDisruptionBudget"
+
+    def _may_stop_all_replicas(self, operation: Operation, draft: Draft) -> bool:
+        keeping = (workload.name for workload in self.radius.affected if not workload.all_replicas)
+        return _may_stop_pods(operation, draft) and draft.target.key not in keeping
+
+
+def _may_stop_pods(operation: Operation, draft: Draft) -> bool:
+    """Whether a step can be the cause of the plan's impact. Other steps do not share its risk."""
+    return draft.live is not None and operation.affected_pods(draft.changes, draft.live) != NO_PODS
 
 
 def _further_gains(dangers: Sequence[DangerousChange]) -> Iterator[str]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject, ObjectPath
+from countersign.cluster.interface import FIELD_MANAGER, Api, JsonObject
 from countersign.cluster.metadata import controller_of, key_of, name_of, owner_of
 from countersign.cluster.objects import number, part, strings
 from countersign.errors import ApiError
@@ -12,7 +12,7 @@ from countersign.operations.model.affected_pods import loses_label
 from countersign.operations.model.change import Change
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.version_marks import is_version_mark, without_version_marks
-from countersign.operations.objects.differences import LAST_APPLIED
+from countersign.operations.objects.autoscalers import autoscalers_of
 from countersign.operations.objects.fields import is_only_moved, managers
 from countersign.operations.objects.gitops import (
     GITOPS_MANAGERS,
@@ -24,13 +24,13 @@ from countersign.operations.objects.gitops import (
 )
 from countersign.operations.objects.hooks import is_hook
 from countersign.operations.objects.managed_fields import entries_of
+from countersign.operations.objects.releases import is_in_pipeline
 from countersign.schema.notices import AUTOSCALED, Notice
 from countersign.schema.object_key import ObjectKey
 
 _REPLACED = ("Pod", "Job")
 """Kinds whose owners create new objects, but do not change existing ones."""
 _PORT_NUMBER = "**.ports.*.port|containerPort"
-_AUTOSCALERS = ("autoscaling/v2", "horizontalpodautoscalers")
 
 
 @dataclass(frozen=True)
@@ -118,7 +118,7 @@ async def _autoscalers(
     """The autoscalers of an object that gets this number of replicas."""
     target = operation.one
     try:
-        found = [live async for live in api.select(ObjectPath(*_AUTOSCALERS, target.namespace))]
+        found = await autoscalers_of(api, target)
     except ApiError as error:
         text = f"It is not known whether an autoscaler changes {target.described}: {error}"
         return [Caution(Notice.of("AutoscalerUnknown", text, target.key), "unknown")]
@@ -131,12 +131,7 @@ async def _autoscalers(
             scales=None if _is_disabled(autoscaler, wanted) else target.key,
         )
         for autoscaler in found
-        if _scales(part(autoscaler, "spec", "scaleTargetRef"), target.kind, target.name)
     ]
-
-
-def _scales(reference: JsonObject, kind: str, name: str | None) -> bool:
-    return (reference.get("kind"), reference.get("name")) == (kind, name)
 
 
 def _is_disabled(autoscaler: JsonObject, replicas: int) -> bool:
@@ -215,10 +210,7 @@ def _helm(operation: Operation, draft: Draft) -> Iterator[Caution]:
     live, where = draft.live or {}, operation.one.key
     if not any(entry.get("manager") == HELM for entry in entries_of(live)):
         return
-    has_left_helm = operation.replaces_helm and LAST_APPLIED in part(
-        live, "metadata", "annotations"
-    )
-    if has_left_helm or is_hook(live):
+    if operation.release or is_in_pipeline(live) or is_hook(live):
         return
     if operation.is_deletion:
         text = f"If you still use Helm for {where}, the next helm upgrade may create it again."

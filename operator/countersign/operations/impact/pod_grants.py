@@ -11,6 +11,7 @@ _HARMLESS = re.compile(
     r"(app\.kubernetes\.io|countersign\.dev|prometheus\.io|reloader\.stakater\.com)/.+"
     r"|kubectl\.kubernetes\.io/(restartedAt|default-container|last-applied-configuration)"
     r"|kubernetes\.io/(change-cause|description)"
+    r"|helm\.sh/.+|argocd\.argoproj\.io/(hook|hook-delete-policy|sync-wave)"
     r"|controller\.kubernetes\.io/pod-deletion-cost"
     r"|cluster-autoscaler\.kubernetes\.io/safe-to-evict|karpenter\.sh/do-not-disrupt"
     # The package ``pods`` compares these profiles.

@@ -106,14 +106,14 @@ class Operation(Definition, ABC):
         return ""
 
     @property
-    def has_hooks(self) -> bool:
-        """Whether its manifest has hooks of Helm or Argo CD that a release runs."""
+    def has_stages(self) -> bool:
+        """Whether its manifest has hooks or waves, which put its objects into an order."""
         return False
 
     @property
-    def replaces_helm(self) -> bool:
-        """Whether its manifest takes the place of the one that Helm has applied."""
-        return False
+    def release(self) -> str | None:
+        """The name of the release whose files it applies, or whose leftover it deletes."""
+        return None
 
     @property
     def test_container(self) -> str | None:

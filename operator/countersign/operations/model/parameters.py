@@ -10,6 +10,7 @@ from pydantic.config import JsonDict
 
 from countersign.errors import RejectedError
 from countersign.schema.models import ITEM_OF_SEVERAL_LINES, LeanModel
+from countersign.schema.resources import RELEASE_PATTERN
 from countersign.text.untrusted import clip
 
 MAX_ITEMS = 32
@@ -54,6 +55,7 @@ GracePeriod = Annotated[
         "the pod's own grace period.",
     ),
 ]
+ReleaseName = Annotated[str | None, Field(max_length=63, pattern=RELEASE_PATTERN)]
 Overwrite = Annotated[bool, Flag("overwrite")]
 PAIR = re.compile(r".+=.*|.+-", re.DOTALL)
 """Matches ``KEY=VALUE``, which sets something, and ``KEY-``, which removes it."""

@@ -7,6 +7,7 @@ from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
 
 from countersign.operations.model.change import resumes_rollout
 from countersign.operations.model.config_map_user import ConfigMapUser
+from countersign.operations.model.leftover import Leftover
 from countersign.operations.model.measured_radius import MeasuredRadius
 from countersign.operations.model.no_rollback import NoRollback
 from countersign.operations.model.plan_format import (
@@ -80,6 +81,11 @@ class Plan(Model):
         default=None,
         description="For a dry run: the workloads whose pods use its ConfigMaps.",
         max_length=MAX_NAMES,
+    )
+    leftovers: tuple[Leftover, ...] | None = Field(
+        default=None,
+        description="For a dry run of a release: its objects that the files lack.",
+        max_length=MAX_STEPS,
     )
     flapping: str | None = Field(
         default=None,
@@ -310,8 +316,13 @@ class Plan(Model):
     def changes_anything(self) -> bool:
         return any(step.changes for step in self.steps)
 
+    def is_repeated(self, step: PlanStep) -> bool:
+        """Whether each plan of the same files has this step: it is on a Job or temporary hook."""
+        deleted = {other.target.identity for other in self.steps if other.clears_hook}
+        return step.is_hook_job or (step.hook is not None and step.target.identity in deleted)
+
     @property
     def does_more_than_hooks(self) -> bool:
-        """Whether it changes or runs anything but hooks' Jobs, which each plan of them runs."""
-        others = (step for step in self.steps if not step.is_hook_job)
+        """Whether it changes or runs anything but the hooks that each plan of its files runs."""
+        others = (step for step in self.steps if not self.is_repeated(step))
         return self.has_waits or any(step.changes or step.runs_program for step in others)

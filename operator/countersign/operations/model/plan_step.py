@@ -234,7 +234,7 @@ class PlanStep(Model):
     )
     hook: HookPhase | None = Field(
         default=None,
-        description="For a hook and the deletion of its old Job: its place in its manifest.",
+        description="For a hook and its deletions: its place in its manifest.",
     )
     removes_password: bool | None = Field(
         default=None,
@@ -325,13 +325,13 @@ class PlanStep(Model):
 
     @property
     def is_hook_job(self) -> bool:
-        """Whether it runs the Job of a hook, or deletes the finished Job of the same name."""
+        """Whether it runs or deletes the Job of a hook."""
         return self.hook is not None and self.target.kind == "Job"
 
     @property
     def clears_hook(self) -> bool:
-        """Whether it deletes the finished Job of a hook's last run, which nothing needs."""
-        return self.is_hook_job and self.is_deletion
+        """Whether it deletes a hook that has run, in this request or before. Nothing needs it."""
+        return self.hook is not None and self.is_deletion
 
     @property
     def creates_job(self) -> bool:

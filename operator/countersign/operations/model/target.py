@@ -220,6 +220,11 @@ class ObjectReference(Model):
         return self.api_version.rpartition("/")[0]
 
     @property
+    def group_kind(self) -> str:
+        """``Deployment`` for built-in kinds, ``Certificate.cert-manager.io`` for others."""
+        return f"{self.kind}.{self.group}" if self.is_custom else self.kind
+
+    @property
     def key(self) -> ObjectKey:
         return ObjectKey(self.namespace or "", self.kind, self.name)
 

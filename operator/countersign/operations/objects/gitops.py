@@ -5,7 +5,6 @@ has changed, so the others of an adopted object still belong to kubectl or Helm.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
 
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part, strings
@@ -76,12 +75,13 @@ def is_applied_by_helm(live: JsonObject) -> bool:
     return (HELM, "Apply") in writers and not gitops_managers(live)
 
 
-def deployer_after(live: JsonObject, time: datetime) -> str | None:
-    """Name Helm or a GitOps program that has written an object after a time; None if none has."""
-    tools = {HELM: "Helm"} | {manager: name for manager, (name, _) in GITOPS_MANAGERS.items()}
-    entries = (entry for entry in entries_of(live) if entry.get("manager") in tools)
-    later = (e for e in entries if e.get("time") and datetime.fromisoformat(e["time"]) > time)
-    return next((tools[entry["manager"]] for entry in later), None)
+def helm_managers(live: JsonObject) -> set[str]:
+    """Return the field managers under which Helm may have written an object.
+
+    Helm's library writes under the name of its program, such as that of Terraform's provider.
+    """
+    owners = managers(live, ("metadata", "annotations", HELM_RELEASE))
+    return {HELM, *(name for name in owners if name != MANAGER and not is_kubectl(name))}
 
 
 def synced_manifest(live: JsonObject) -> JsonObject | None:

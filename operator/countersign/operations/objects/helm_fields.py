@@ -8,7 +8,7 @@ from typing import Any
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.operations.objects.fields import is_allocated
-from countersign.operations.objects.gitops import HELM
+from countersign.operations.objects.gitops import HELM, helm_managers, is_bookkeeping
 from countersign.operations.objects.managed_fields import (
     element_fields,
     element_key,
@@ -18,17 +18,27 @@ from countersign.operations.objects.managed_fields import (
 from countersign.operations.objects.three_way_merge import apply_patch
 
 _CONTENT = ("spec", "data", "binaryData")
+_METADATA = ("labels", "annotations")
+_MARKS = ("meta.helm.sh/", "app.kubernetes.io/managed-by")
+"""Helm adds these to each object. They stay, because a rollback could not return them to it."""
 _REMOVED = sentinel("_REMOVED")
 type _Path = tuple[str, ...]
 
 
-def patch_in_place_of_helm(manifest: JsonObject, live: JsonObject) -> JsonObject:
+def patch_in_place_of_helm(
+    manifest: JsonObject, live: JsonObject, *, only_content: bool
+) -> JsonObject:
     """Return the merge patch that applies a manifest, and removes what only Helm owns beyond it.
 
     Helm 3 also owns the API server's defaults. That restores them, so they show as no change.
+    With ``only_content``, labels and annotations stay.
     """
-    helms, others = fields_of(live, HELM)
+    helms, others = fields_of(live, {HELM} if only_content else helm_managers(live))
     content = {key: fields for key, fields in helms.items() if key[2:] in _CONTENT}
+    maps = {f"f:{name}": part(helms, "f:metadata", f"f:{name}") for name in _METADATA}
+    maps = {name: fields for name, fields in maps.items() if fields.keys() - {"."}}
+    if maps and not only_content:
+        content["f:metadata"] = maps
     rest = _map_without(live, manifest, content, others, ())
     return _with_removals(apply_patch(manifest, rest), live, rest)
 
@@ -40,7 +50,8 @@ def _without(
 
     ``wanted`` is None if the manifest omits the value, and ``others`` if no other manager has it.
     """
-    if path == ("spec", "replicas") or is_allocated(path):
+    is_mark = path[0] == "metadata" and (path[-1].startswith(_MARKS) or is_bookkeeping(path[-1]))
+    if path == ("spec", "replicas") or is_allocated(path) or is_mark:
         return live
     is_unwanted = wanted is None and others is None
     if not helms.keys() - {"."}:  # Helm owns it as a whole.
@@ -51,7 +62,8 @@ def _without(
         rest = _list_without(live, wanted, helms, others or {}, path)
     else:
         return live
-    return _REMOVED if is_unwanted and path != ("spec",) else rest
+    has_parts_that_stay = path == ("spec",) or path[0] == "metadata"
+    return _REMOVED if is_unwanted and not has_parts_that_stay else rest
 
 
 def _map_without(

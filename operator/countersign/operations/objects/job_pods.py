@@ -12,6 +12,15 @@ async def last_pod_of(api: Api, job: JsonObject) -> Pod | None:
     return most_recent(await list_pods(api, job["metadata"]["namespace"], labels=selector_of(job)))
 
 
+async def has_running_container(api: Api, job: JsonObject) -> bool:
+    """Whether a Job is at work. One that cannot start, or awaits its next try, is not.
+
+    Raises ``ApiError``.
+    """
+    pods = await list_pods(api, job["metadata"]["namespace"], labels=selector_of(job))
+    return any(container.state == "running" for pod in pods for container in pod.containers)
+
+
 def selector_of(job: JsonObject) -> str:
     """Return the labels of a Job's pods, which those of an earlier Job of its name lack."""
     return f"batch.kubernetes.io/controller-uid={job['metadata']['uid']}"

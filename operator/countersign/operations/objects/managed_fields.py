@@ -5,7 +5,7 @@ with these keys, ``v:JSON`` for the element with this value, and ``.`` for the n
 """
 
 import json
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 
 from countersign.cluster.interface import JsonObject
@@ -13,7 +13,7 @@ from countersign.cluster.objects import listed, part
 from countersign.operations.model.change import compact, escaped_like_go
 
 MANAGER = "countersign"
-_HORIZONTAL_POD_AUTOSCALER = "kube-controller-manager"
+HORIZONTAL_POD_AUTOSCALER = "kube-controller-manager"
 _DEFAULT_KEYS = {"protocol": "TCP"}
 """Keys that a manifest may omit."""
 
@@ -32,10 +32,10 @@ def applied_fields(live: JsonObject) -> JsonObject:
     )
 
 
-def fields_of(live: JsonObject, manager: str) -> tuple[JsonObject, JsonObject]:
-    """Return the fields that a manager owns, and those that any other one owns."""
+def fields_of(live: JsonObject, managers: Collection[str]) -> tuple[JsonObject, JsonObject]:
+    """Return the fields that some managers own, and those that any other one owns."""
     entries = entries_of(live)
-    own = [each for each in entries if each.get("manager") == manager]
+    own = [each for each in entries if each.get("manager") in managers]
     return _union(own), _union(each for each in entries if each not in own)
 
 
@@ -90,7 +90,7 @@ def is_autoscaled(live: JsonObject) -> bool:
     )
     latest = sorted(owning, key=lambda entry: str(entry.get("time")))[-1:]
     return any(
-        entry.get("manager") == _HORIZONTAL_POD_AUTOSCALER
+        entry.get("manager") == HORIZONTAL_POD_AUTOSCALER
         or (
             entry.get("subresource") == "scale"
             and not str(entry.get("manager")).startswith("kubectl")

@@ -6,7 +6,7 @@ from typing import Any
 from countersign.cluster.interface import JsonObject
 from countersign.errors import RejectedError
 from countersign.operations.objects.differences import LAST_APPLIED, is_data
-from countersign.schema.models import is_our_key
+from countersign.schema.models import is_reserved_key
 from countersign.text.untrusted import clip
 
 _PROTECTED = frozenset(
@@ -66,7 +66,7 @@ def _reject_ours(field: str, entries: Any) -> None:
         raise _untouchable(f"metadata.{field} as a whole")
     _reject_directives(f"metadata.{field}", entries)
     for key in entries:
-        if is_our_key(key):
+        if is_reserved_key(key):
             raise _untouchable(f"metadata.{field}[{clip(key, _LONGEST)}]")
 
 
@@ -128,7 +128,7 @@ def _reject_path(op: str, path: tuple[str, ...], value: Any) -> None:
                 raise _untouchable(f"metadata.{field} as a whole")
             _reject_ours(field, value)
         case ("metadata", ("annotations" | "labels") as field, key, *_):
-            if is_our_key(key):
+            if is_reserved_key(key):
                 raise _untouchable(f"metadata.{field}[{clip(key, _LONGEST)}]")
         case _:
             return

@@ -35,7 +35,7 @@ from countersign.operations.reverse.hidden_edits import (
     keys_of_edit,
     without_private_values,
 )
-from countersign.schema.models import is_our_key
+from countersign.schema.models import is_reserved_key
 from countersign.text.files import MANIFEST_LIMIT
 
 _LONGEST_VALUE = 128
@@ -100,7 +100,7 @@ def _written(live: JsonObject) -> JsonObject:
         metadata[field] = {
             key: value
             for key, value in strings(live, "metadata", field).items()
-            if not is_our_key(key) and key not in (DEPLOYMENT_REVISION, *TEMPLATE_RECORDS)
+            if not is_reserved_key(key) and key not in (DEPLOYMENT_REVISION, *TEMPLATE_RECORDS)
         }
     return {**live, "metadata": metadata}
 

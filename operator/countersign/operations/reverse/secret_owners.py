@@ -5,6 +5,7 @@ read Secrets to find that out, so a rollback or an undo always leaves the Secret
 """
 
 from countersign.cluster.interface import JsonObject
+from countersign.cluster.metadata import name_of
 from countersign.cluster.objects import part
 from countersign.operations.model.target import ObjectReference, Target
 
@@ -15,6 +16,12 @@ _OTHER_KINDS = frozenset({"Certificate", "OnePasswordItem"})
 def may_own_secret(target: Target | ObjectReference) -> bool:
     """Whether a target is of a custom kind whose controller writes a Secret."""
     return target.is_custom and (target.kind.endswith("Secret") or target.kind in _OTHER_KINDS)
+
+
+def name_of_secret(live: JsonObject) -> str:
+    """Return the name of the Secret that such an object writes. By default, it is its own."""
+    spec = part(live, "spec")
+    return str(part(spec, "target").get("name") or spec.get("secretName") or name_of(live)[1])
 
 
 def is_known_to_delete_secret(live: JsonObject) -> bool:

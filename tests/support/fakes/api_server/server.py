@@ -21,6 +21,7 @@ from countersign.cluster.interface import (
 from countersign.cluster.kinds import Resource, built_in
 from countersign.cluster.objects import ALLOWED_OPERATIONS
 from countersign.errors import ApiError, NoAccountError, NotAllowedError
+from countersign.operations.model.roles import OBJECTS
 from countersign.text.untrusted import ending
 from tests.support.fakes.api_server.errors import bad_request, not_found, nowhere
 from tests.support.fakes.api_server.patches import copied
@@ -169,6 +170,9 @@ class FakeApiServer(WritableStorage):
 
         if path.plural == "selfsubjectaccessreviews":
             return await self._review(body, account)
+        if path.plural == "selfsubjectrulesreviews":
+            self._asked("review", account)
+            return {**copied(body), "status": {"resourceRules": [_RULE_OF_EXECUTOR]}}
         verb = "evict" if path.subresource == "eviction" else "create"
         return await self._effect(verb, body, account, write, dry_run=dry_run)
 
@@ -283,6 +287,13 @@ class FakeApiServer(WritableStorage):
         what = "/".join(filter(None, (asked.get("resource"), asked.get("subresource"))))
         allowed = (asked["verb"], what) not in self.denied
         return {**copied(body), "metadata": {}, "status": {"allowed": allowed}}
+
+
+_RULE_OF_EXECUTOR = {
+    "verbs": ["*"],
+    "apiGroups": ["*"],
+    "resources": [built_in(kind).plural for kind in (*OBJECTS.kinds, "PersistentVolumeClaim")],
+}
 
 
 @dataclass(frozen=True)

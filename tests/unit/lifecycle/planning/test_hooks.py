@@ -1,4 +1,6 @@
-"""The hooks of a manifest run in Helm's order, and a failed one stops the release."""
+"""The hooks of a manifest run in the order of Helm or Argo CD, and are replaced and deleted."""
+
+import asyncio
 
 import pytest
 
@@ -7,56 +9,41 @@ from countersign.operations.model.risk import Risk
 from countersign.schema.resources import ADDED_RESTARTS
 from countersign.view.title import net_summary
 from tests.support.cases.objects import apply
+from tests.support.fakes.commands import add_pod_of_job
+from tests.support.harnesses.files import (
+    ARGO_CD,
+    HELM,
+    POLICY,
+    WAVE,
+    WEIGHT,
+    ended,
+    job,
+    outline,
+    planned,
+    warnings,
+    web,
+    with_metadata,
+)
 from tests.support.harnesses.reconciler import ReconcilerHarness
 from tests.support.objects.builders import START, request
-from tests.support.objects.workloads import config_map, workload
-
-HELM, WEIGHT = "helm.sh/hook", "helm.sh/hook-weight"
-
-
-def job(name, annotations, **container):
-    pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "a:1", **container}]}
-    metadata = {"name": name, "namespace": "shop", "annotations": annotations}
-    spec = {"template": {"spec": pod}}
-    return {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": spec}
+from tests.support.objects.workloads import config_map
+from tests.support.virtual_time import in_virtual_time
 
 
-def ended(body, condition="Complete"):
-    metadata = body["metadata"] | {"uid": "old", "generation": 1}
-    status = {"conditions": [{"type": condition, "status": "True"}]} if condition else {"active": 1}
-    return body | {"metadata": metadata, "status": status}
+def pod_of_old_job(state):
+    metadata = {"name": "migrate-x", "labels": {"batch.kubernetes.io/controller-uid": "old"}}
+    status = {"phase": "Pending", "containerStatuses": [{"name": "main", "state": state}]}
+    spec = {"containers": [{"name": "main"}]}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec, "status": status}
 
 
-def web(name="web"):
-    body = workload("Deployment", name)
-    body["spec"]["template"]["spec"]["containers"][0]["image"] = "example/web:2"
-    return body
-
-
-async def planned(*objects, existing=(), **spec):
-    operation = apply(*objects, clientSide=True, forceConflicts=True)
-    harness = ReconcilerHarness(request(action=None, operation=operation, **spec))
-    for body in existing:
-        harness.cluster.put(body)
-    await harness.reconcile()
-    return harness
-
-
-def outline(harness):
-    assert harness.request.status.plan, harness.message
-    return [
-        (step.operation.type, step.target.name, step.hook, step.verified_after)
-        for step in harness.request.status.plan.steps
-    ]
-
-
-def warnings(harness, reason="Hook"):
-    return [n.text for n in harness.request.status.plan.notices or () if n.reason == reason]
+def hook_map(name, annotations):
+    return with_metadata(config_map(name, A="1"), annotations=annotations)
 
 
 async def test_hooks_run_by_phase_weight_and_name_around_the_ordinary_objects():
     harness = await planned(
-        job("smoke", {"argocd.argoproj.io/hook": "PostSync"}),
+        job("smoke", {HELM: "post-upgrade", ARGO_CD: "PreSync", WAVE: "-9"}),
         config_map(),
         job("b", {HELM: "pre-upgrade", WEIGHT: "x"}),
         job("ten", {HELM: "pre-upgrade", WEIGHT: "10"}),
@@ -100,7 +87,8 @@ async def test_a_plan_stays_valid_if_the_finished_job_expires():
 @pytest.mark.parametrize(("dry_run", "phase"), [(False, "Failed"), (True, "Succeeded")])
 async def test_a_running_job_is_never_replaced(dry_run, phase):
     hook = job("migrate", {HELM: "pre-upgrade"})
-    harness = await planned(web(), hook, existing=[ended(hook, None)], dry_run=dry_run)
+    existing = [ended(hook, None), pod_of_old_job({"running": {}})]
+    harness = await planned(web(), hook, existing=existing, dry_run=dry_run)
     assert harness.phase == phase
     assert ("still running" in harness.message) is not dry_run
 
@@ -151,3 +139,123 @@ async def test_a_hook_that_is_a_pod_is_rejected():
     hook = job("pod", {HELM: "pre-upgrade"}) | {"apiVersion": "v1", "kind": "Pod"}
     harness = await planned(web(), hook)
     assert (harness.phase, "Make it a Job" in harness.message) == ("Failed", True), harness.message
+
+
+async def test_waves_order_all_objects_by_kind_and_name_and_are_verified_in_turn():
+    harness = await planned(
+        with_metadata(web(), annotations={WAVE: "2"}),
+        job("backfill", {ARGO_CD: "Sync", WAVE: "2"}),
+        job("migrate", {ARGO_CD: "Sync", WAVE: "1", WEIGHT: "5"}),
+        job("check", {ARGO_CD: "PreSync"}),
+        hook_map("sql", {ARGO_CD: "PreSync"}),
+        config_map(),
+    )
+    assert outline(harness) == [
+        ("Apply", "sql", "Before", 1),
+        ("Apply", "check", "Before", None),
+        ("Apply", "settings", None, None),
+        ("Apply", "migrate", "Together", None),
+        ("Apply", "web", None, 5),
+        ("Apply", "backfill", "Together", None),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("annotations", "expected"),
+    [
+        ({HELM: "pre-upgrade", POLICY: "hook-succeeded"}, ["a", "b", "-b", "-a", "web"]),
+        ({HELM: "pre-upgrade", POLICY: "hook-failed"}, ["a", "b", "web"]),
+        (
+            {ARGO_CD: "PreSync", f"{ARGO_CD}-delete-policy": "HookSucceeded"},
+            ["a", "b", "web", "-a", "-b"],
+        ),
+    ],
+)
+async def test_a_temporary_hook_is_deleted_when_its_program_would_and_at_no_risk(
+    annotations, expected
+):
+    harness = await planned(web("web"), hook_map("a", annotations), job("b", annotations))
+    names = ["-" * (kind != "Apply") + name for kind, name, *_ in outline(harness)]
+    assert names == expected
+    steps = harness.request.status.plan.steps
+    assert {step.risk for step in steps if step.is_deletion} <= {Risk.LOW}
+
+
+async def test_a_temporary_hook_that_still_exists_is_created_anew():
+    hook = hook_map("sql", {HELM: "pre-upgrade", POLICY: "hook-succeeded"})
+    harness = await planned(web(), hook, existing=[hook | {"data": {"A": "0"}}])
+    kinds = [kind for kind, name, *_ in outline(harness) if name == "sql"]
+    assert kinds == ["DeleteResource", "Apply", "DeleteResource"]
+
+
+async def test_a_job_that_is_not_awaited_is_not_deleted():
+    hook = job("migrate", {HELM: "pre-upgrade", POLICY: "hook-succeeded"})
+    harness = await planned(web(), hook, verify={"enabled": False})
+    assert [kind for kind, *_ in outline(harness)] == ["Apply", "Apply"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("ends", "policy", "left"),
+    [
+        (True, "hook-succeeded", {"migrate"}),
+        (True, "hook-succeeded,hook-failed", set()),
+        (True, "hook-failed", {"block"}),
+        (False, "hook-succeeded,hook-failed", {"block", "migrate"}),
+    ],
+)
+@in_virtual_time
+async def test_a_failed_release_follows_the_policies_once_no_job_runs(ends, policy, left):
+    annotations = {HELM: "pre-upgrade", POLICY: policy}
+    harness = await planned(web(), hook_map("block", annotations), job("migrate", annotations))
+    cluster = harness.cluster
+    await harness.approve()
+    execution = asyncio.create_task(harness.reconcile())
+    await asyncio.sleep(5)
+    [path] = (path for path in cluster.objects if path.plural == "jobs")
+    if ends:
+        cluster.change(path, lambda live: live.update(status=ended(live, "Failed")["status"]))
+    else:
+        add_pod_of_job(cluster, cluster.objects[path])
+    await execution
+    assert harness.phase == "Failed"
+    assert {path.name for path in cluster.objects} & {"block", "migrate"} == left
+    assert ("Step 1 is still in place" in harness.message) == ("block" in left), harness.message
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("starts", "replaced"), [(False, True), (True, False)])
+@in_virtual_time
+async def test_a_job_that_has_never_started_is_replaced_unless_it_starts(starts, replaced):
+    hook = job("migrate", {HELM: "pre-upgrade"})
+    stuck = pod_of_old_job({"waiting": {"reason": "ImagePullBackOff"}})
+    harness = await planned(web(), hook, existing=[ended(hook, None), stuck])
+    assert outline(harness)[0][0] == "DeleteResource"
+    if starts:
+        harness.cluster.put(with_metadata(pod_of_old_job({"running": {}}), namespace="shop"))
+    await harness.approve()
+    await harness.reconcile()
+    uids = {live["metadata"]["uid"] for live in harness.cluster.objects.values()}
+    assert ("old" not in uids, "still running" not in harness.message) == (replaced, replaced)
+
+
+async def test_a_generated_name_becomes_one_that_each_release_replaces():
+    hook = job("", {ARGO_CD: "PreSync"})
+    hook["metadata"] = {"generateName": "migrate-", "annotations": {ARGO_CD: "PreSync"}}
+    assert outline(await planned(web(), hook))[0] == ("Apply", "migrate-hook", "Before", None)
+    del hook["metadata"]["annotations"]
+    assert "only for hooks" in (await planned(web(), hook)).message
+
+
+@pytest.mark.parametrize("annotations", [{HELM: "pre-upgade"}, {ARGO_CD: "PreSync,Post"}])
+async def test_an_unknown_event_is_rejected(annotations):
+    harness = await planned(web(), job("migrate", annotations))
+    assert (harness.phase, "neither Helm nor Argo CD" in harness.message) == ("Failed", True)
+
+
+@pytest.mark.parametrize(("written", "expected"), [(0, 7200), (86400, 86400)])
+async def test_a_hook_outlasts_a_restart_of_the_operator(written, expected):
+    hook = job("migrate", {HELM: "pre-upgrade"})
+    hook["spec"]["ttlSecondsAfterFinished"] = written
+    step = (await planned(web(), hook)).request.status.plan.steps[0]
+    assert step.operation.written()["spec"]["ttlSecondsAfterFinished"] == expected

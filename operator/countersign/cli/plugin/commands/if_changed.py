@@ -8,12 +8,12 @@ from functools import partial
 from countersign.api.approval_request import ApprovalRequest
 from countersign.api.outcome import Health
 from countersign.api.phase import Phase
-from countersign.cli.plugin.commands.cleanup import Cleanup
+from countersign.cli.plugin.commands.proposed import check_not_denied
 from countersign.cli.plugin.commands.wait import print_result, wait_for, wait_while, write_latest
 from countersign.cli.plugin.inputs.action_source import Proposed
 from countersign.cli.plugin.inputs.request_options import PlanWaitOptions
 from countersign.cli.plugin.options import OutputOptions
-from countersign.cli.plugin.output.run_log import RunLog, failure_message
+from countersign.cli.plugin.output.run_log import RunLog, cleanup_failure, failure_message
 from countersign.cli.plugin.output.screen import Screen
 from countersign.client import proposals
 from countersign.client.api import Client
@@ -21,11 +21,12 @@ from countersign.client.errors import UnsuccessfulError, WaitTimeoutError
 from countersign.client.goal import Goal
 from countersign.client.proposing import installation_hooks
 from countersign.client.proposing.manifests import short_name
-from countersign.client.releases import bodies, leftovers, other_requests
+from countersign.client.releases import bodies, other_requests
 from countersign.client.releases.answer import (
     Answer,
     Await,
     Cancel,
+    DeleteFirst,
     EndedBadly,
     Follow,
     NotHealthy,
@@ -35,16 +36,14 @@ from countersign.client.releases.answer import (
     Situation,
     answer_for,
     is_under_way,
-    outdated,
 )
-from countersign.client.releases.helm_release import objects_of_helm
-from countersign.client.releases.leftovers import Leftover
-from countersign.client.releases.runs import Run, goal_for, releases_of
+from countersign.client.releases.runs import History, Run, goal_for, is_denied, name_after
 from countersign.client.transport.decoding import read
 from countersign.client.waiting import patiently
 from countersign.cluster.interface import JsonObject
+from countersign.operations.model.change import digest_of
+from countersign.operations.model.leftover import Leftover
 from countersign.operations.model.plan import Plan
-from countersign.operations.model.target import ObjectReference
 
 _PAUSES = (5, 10, 15)
 """Seconds before each further dry run while pods are starting, as they do after autoscaling."""
@@ -68,19 +67,13 @@ class IfChanged:
     """The body without the restarts that the run adds."""
     _run: Run = field(init=False)
     _dry_run: ApprovalRequest = field(init=False)
-    _older: list[ApprovalRequest] | None = None
     _own: list[ApprovalRequest] = field(default_factory=list)
-    _of_helm: Sequence[ObjectReference] = ()
-    """The objects of Helm's release, if that is the last one."""
-    _latest: Situation = field(init=False)
-    _is_under_way: bool = False
-    """Whether the run ends before the request with its files has succeeded."""
     _reported: JsonObject | None = None
     """The request that a program gets as the output, unless the run proposes one."""
 
     def __post_init__(self) -> None:
-        self._given = bodies.of_run(self.proposed.body, self.proposed.arguments)
-        self._log = RunLog(self.screen, is_for_programs=self.output.for_programs)
+        left_out = {*map(short_name, self.proposed.hooks), *self.unchanged}
+        self._log = RunLog(self.screen, left_out, is_for_programs=self.output.for_programs)
 
     async def has_answered(self) -> bool:
         """Answer without a new request if possible, or else complete ``body`` and return False."""
@@ -90,9 +83,6 @@ class IfChanged:
             if isinstance(answer, Propose):
                 self._reported = None
                 self.proposed.body.update(bodies.with_restarts(self._given, answer.restarts))
-                self._is_under_way = True
-            if isinstance(answer, Pass) or not self.until.wait:
-                await self._settle_leftovers()
             return isinstance(answer, Pass)
         finally:
             if self._reported is not None and self.output.for_programs:
@@ -106,34 +96,20 @@ class IfChanged:
         """Check the release again, after the request for ``body`` has reached the goal."""
         if await self._goes_on_after(request):
             await self._final_answer()
-        await self._settle_leftovers()
-
-    async def _settle_leftovers(self) -> None:
-        """Delete or name what the files lack. Old pods need it until the release is in place."""
-        found = await patiently(partial(self._leftovers, self._latest.others))
-        doomed = [] if self._is_under_way else [own for own in found if own.is_to_delete]
-        self._log.leftovers(own for own in found if own not in doomed)
-        if not doomed:
-            return
-        if newer := outdated(await patiently(self._situation)):
-            raise UnsuccessfulError(failure_message(newer, self._own))
-        cleanup = Cleanup(self.client, self.until, self.screen, self._log)
-        if item := await cleanup.propose(self._given, doomed):
-            self._reported = self._reported if self._own else item
-            await cleanup.follow(item, doomed)
-
-    async def _leftovers(self, others: Sequence[ApprovalRequest]) -> list[Leftover]:
-        left_out = [*map(short_name, self.proposed.hooks), *self.unchanged]
-        lacking = leftovers.lacking(self._run, others, self._of_helm)
-        namespace = self._dry_run.metadata.namespace
-        return await leftovers.in_cluster(self.client, self._run, namespace, lacking, left_out)
 
     async def _begin(self) -> None:
-        body = bodies.as_dry_run(bodies.marked(self._given, None))
+        release, arguments = self.until.release, None
+        if release is None:  # A digest reveals no path of the requester's machine.
+            arguments = (
+                digest_of(sorted(self.proposed.arguments)) if self.proposed.arguments else None
+            )
+            release = name_after((await self.client.who()).name, arguments)
+        self._given = bodies.of_run(self.proposed.body, release, arguments)
+        body = bodies.as_dry_run(self._given)
         self._reported = await proposals.propose(self.client, body)
         self._dry_run = await self._ended(self._reported)
         self._run = Run.starting_with(self._dry_run, self._plan)
-        self._given = bodies.marked(self._given, self._run)
+        self._given = bodies.started(self._given, self._run)
         installation_hooks.check_with_plan(self.proposed.hooks, self._plan)
 
     async def _final_answer(self) -> Propose | Pass:
@@ -146,8 +122,7 @@ class IfChanged:
                 await asyncio.sleep(pause)
                 answer = Repeat()
             if not isinstance(answer, Cancel | Await | Repeat):
-                lacking = leftovers.lacking(self._run, situation.others, self._of_helm)
-                self._log.answer(answer, situation, self._dry_run, may_delete=bool(lacking))
+                self._log.answer(answer, situation, self._dry_run)
             if final := await self._carry_out(answer):
                 return final
 
@@ -166,6 +141,13 @@ class IfChanged:
             case Propose(restarts) if self._own:
                 body = bodies.only_restarts(self._given, restarts)
                 await self._follow((await proposals.propose_once(self.client, body)).item)
+            case DeleteFirst(leftovers):
+                if not await self._delete(leftovers):
+                    raise UnsuccessfulError(failure_message(answer, self._own))
+                await self._repeat_dry_run()
+            case Pass(_, leftovers) if leftovers:
+                await self._delete(leftovers)
+                return answer
             case Propose() | Pass():
                 return answer
             case _:
@@ -173,23 +155,41 @@ class IfChanged:
         return None
 
     async def _situation(self) -> Situation:
-        client, run, dry_run = self.client, self._run, self._dry_run
+        client, run, dry_run, plan = self.client, self._run, self._dry_run, self._plan
         recent = await other_requests.recent_requests(client, run, dry_run)
-        if self._older is None:
-            known = {request.metadata.uid for request in recent}
-            self._older = await other_requests.older_requests(client, run, dry_run, known)
         own = {request.metadata.uid for request in self._own}
-        others = [request for request in (*recent, *self._older) if request.metadata.uid not in own]
+        others = [request for request in recent if request.metadata.uid not in own]
+        history = History()
+        if plan.leftovers or not (plan.does_more_than_hooks or self._own):
+            history = await other_requests.history_of(client, run, dry_run)
         goal = self.until.goal if self.until.wait else None
-        if not self._own:
-            is_first = not releases_of(run, others)
-            self._of_helm = await objects_of_helm(client, run, self._plan) if is_first else ()
-        may_restart = any(user.restart for user in self._plan.config_map_users or ())
-        found = await self._leftovers(others) if may_restart else []
-        to_delete = {own.target.key for own in found if own.is_to_delete}
-        follows_helm = bool(self._of_helm)
-        self._latest = Situation(run, self._plan, goal, others, self._own, follows_helm, to_delete)
-        return self._latest
+        return Situation(run, plan, goal, others, self._own, history)
+
+    async def _delete(self, leftovers: Sequence[Leftover]) -> bool:
+        """Propose a deletion, wait for it as for a release, and return whether it has succeeded.
+
+        It is a request of its own, because a rollback of the release may need those objects. An
+        approver's denial is no error.
+        """
+        client, until = self.client, self.until
+        self._log.deleting(leftovers)
+        item = (await proposals.propose_once(client, bodies.cleanup(self._given, leftovers))).item
+        self._reported = self._reported if self._own else item
+        # What is deleted has no health.
+        goal = {Goal.HEALTHY: Goal.END}.get(until.goal, until.goal) if until.wait else Goal.PLANNED
+        try:
+            request = await wait_for(
+                client, item, goal, until.seconds, self.screen, _QUIET, shown_plans=set()
+            )
+            check_not_denied(request)
+        except UnsuccessfulError as error:
+            if not is_denied(request := await client.request(read(item).key)):
+                raise UnsuccessfulError(cleanup_failure(error, leftovers)) from error
+            self._log.kept(request)
+            return False
+        if not self.output.for_programs:
+            print_result(self.screen, request)
+        return request.phase is Phase.SUCCEEDED
 
     async def _cancel(self, requests: Sequence[ApprovalRequest]) -> None:
         for request in requests:
@@ -208,7 +208,6 @@ class IfChanged:
         """Wait for a request, print its result, and return whether the run goes on."""
         self._reported, until = item, self.until
         if not until.wait:
-            self._is_under_way = True
             return False
         goal = self.goal_of(item)
         ended = await wait_for(
@@ -221,8 +220,10 @@ class IfChanged:
     async def _goes_on_after(self, request: ApprovalRequest) -> bool:
         """Repeat the dry run after a request of the run, unless its result is all that counts."""
         self._own.append(request)
-        self._is_under_way = request.phase is not Phase.SUCCEEDED
-        if self.until.goal is not Goal.HEALTHY or not bodies.only_files(self._given, self._own):
+        # What was left over before the approval may belong to another release by now.
+        has_leftovers = request.phase is Phase.SUCCEEDED and bool(self._plan.leftovers)
+        is_checked = self.until.goal is Goal.HEALTHY or has_leftovers
+        if not (is_checked and bodies.only_files(self._given, self._own)):
             return False
         await self._repeat_dry_run()
         return True

@@ -68,7 +68,7 @@ async def propose(
           --with replicas=5
       kubectl countersign propose -f web.yaml -f config/
       kubectl countersign propose -k overlays/prod --dry-run
-      kubectl countersign propose -f release/ --if-changed --wait --for healthy
+      kubectl countersign propose -f release/ --release web --if-changed --wait
       kubectl countersign propose --playbook raise-memory --incident inc-42
 
     Without -n, the request is created in the namespace that the action names, or else in the

@@ -1,5 +1,6 @@
 """The options of ``propose``, and how their values are read."""
 
+import re
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Annotated, Any
@@ -13,6 +14,7 @@ from countersign.cli.plugin.output.screen import Screen
 from countersign.client.errors import ClientError
 from countersign.client.goal import Goal
 from countersign.cluster.interface import JsonObject
+from countersign.schema.resources import RELEASE_PATTERN
 lazy from countersign.api.approval_request_spec import Link
 lazy from countersign.api.duration import parse_duration
 lazy from countersign.client.times import age
@@ -195,12 +197,20 @@ class PlanWaitOptions(TimeoutOptions):
         typer.Option(
             "--if-changed",
             help="For pipelines: make a dry run first, and ask no approver if nothing would "
-            "change, except for the first release after Helm's. Also cancel the pending requests "
-            "of earlier runs, wait for running requests on the same objects, restart the "
-            "workloads that read a changed key of a ConfigMap, remove the fields that only Helm "
-            "has set, and propose to delete the objects that the files no longer have.",
+            "change. Also cancel the pending requests of earlier runs, wait for running requests "
+            "on the same objects, restart the workloads that read a changed key of a ConfigMap, "
+            "and propose to delete the objects that the files no longer have.",
         ),
     ] = False
+    release: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME",
+            help="With --if-changed: the name of the release in its namespace. Its objects get "
+            "that as a label. By default, it is a digest of your user name and the -f or -k "
+            "arguments.",
+        ),
+    ] = None
     wait: Annotated[
         bool, typer.Option("--wait", help="Wait until the request has ended, or as --for says.")
     ] = False
@@ -213,6 +223,13 @@ class PlanWaitOptions(TimeoutOptions):
         """Raise ``ClientError`` if the options contradict each other."""
         if self.goal is Goal.HEALTHY and not self.wait:  # A pipeline would take 0 for an answer.
             raise ClientError("--for healthy requires --wait. Nothing was proposed.")
+        if self.release is not None and not self.if_changed:
+            raise ClientError("--release requires --if-changed. Nothing was proposed.")
+        if self.release is not None and not re.fullmatch(RELEASE_PATTERN, self.release):
+            raise ClientError(
+                "--release: a name has up to 63 lowercase letters, digits, hyphens and dots, and "
+                "begins and ends with a letter or digit."
+            )
         if self.if_changed and is_dry_run:
             raise ClientError("--if-changed makes its own dry run. Remove it, or remove --dry-run.")
 

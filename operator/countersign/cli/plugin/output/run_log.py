@@ -1,6 +1,6 @@
 """What a run of ``propose --if-changed`` writes to the log of its job."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 
 from countersign.api.approval_request import ApprovalRequest
@@ -11,6 +11,7 @@ from countersign.client.releases.answer import (
     Answer,
     Blocked,
     ChangedSince,
+    DeleteFirst,
     EndedBadly,
     Follow,
     MaybeUnread,
@@ -23,12 +24,14 @@ from countersign.client.releases.answer import (
     has_news,
     rivals_in,
 )
-from countersign.client.releases.bodies import resource_name
-from countersign.client.releases.leftovers import KEEP, Leftover
 from countersign.client.releases.restarts import Restarts
+from countersign.client.releases.runs import objects_of
 from countersign.evidence.results.readings import RECENT
+from countersign.operations.model.leftover import Fate, Leftover
 from countersign.operations.model.plan import PresentHealth
+from countersign.operations.objects.releases import KEEP
 from countersign.schema.models import format_seconds
+from countersign.schema.notices import LEFTOVERS_UNKNOWN
 from countersign.schema.object_key import ObjectKey, listing
 from countersign.text.quoting import quoted
 from countersign.text.suggestions import suggested
@@ -36,12 +39,10 @@ from countersign.view.request import view_of
 from countersign.view.restarts import restart_commands
 from countersign.view.title import title
 
-type _Explained = Outdated | Blocked | ChangedSince | NotRestarted | MaybeUnread | NotHealthy
-_FOR_RECORD = (
-    "No object changes, but this is the first release after Helm's. It is proposed so that later "
-    "runs know what it has."
+type _Explained = (
+    Outdated | Blocked | DeleteFirst | ChangedSince | NotRestarted | MaybeUnread | NotHealthy
 )
-_FOR_HOOKS = "No other object changes, but the last release had other hooks, or did not end them."
+_FOR_HOOKS = "No other object changes, but no request shows that the last release ran these hooks."
 
 
 @dataclass(frozen=True)
@@ -49,6 +50,8 @@ class RunLog:
     """Results go to standard output, unless a program reads that. Each warning is written once."""
 
     screen: Screen
+    left_out: Collection[str]
+    """The objects of the files that are in no request, by names like ``Namespace shop``."""
     is_for_programs: bool
     _warnings: set[str] = field(default_factory=set)
 
@@ -60,14 +63,13 @@ class RunLog:
             f"Waiting for {request.key}, which changes the same objects: {title(request)}."
         )
 
-    def answer(
-        self, answer: Answer, situation: Situation, dry_run: ApprovalRequest, *, may_delete: bool
-    ) -> None:
+    def answer(self, answer: Answer, situation: Situation, dry_run: ApprovalRequest) -> None:
         """Say what leads to an answer. The error of a failure follows that."""
         if not isinstance(answer, Blocked):  # Its error says the same.
             self._rivals(rivals_in(situation))
         if not (has_news(situation) or situation.own or isinstance(answer, Propose | Follow)):
-            self._unchanged(dry_run, may_delete=may_delete)
+            self._unchanged(dry_run, will_delete=bool(situation.to_delete))
+        self._leftovers(situation, is_put_off=not isinstance(answer, Pass | DeleteFirst))
         match answer:
             case Follow(request):
                 self._say(f"{request.key} already proposes these files, so its result counts.")
@@ -75,7 +77,7 @@ class RunLog:
                 self._ended_badly(request, situation.plan.present_health)
             case Propose(restarts):
                 if not (situation.plan.does_more_than_hooks or situation.own or restarts.added):
-                    self.screen.info(_FOR_RECORD if situation.follows_helm else _FOR_HOOKS)
+                    self.screen.info(_FOR_HOOKS)
                 self._restarts(restarts)
             case Pass(seen) if seen is not None:
                 state = seen.message or "It has no pods, Jobs or controllers to check."
@@ -94,9 +96,9 @@ class RunLog:
             f"ended, at {format_seconds(ended)}, that result was:"
         )
 
-    def _unchanged(self, dry_run: ApprovalRequest, *, may_delete: bool) -> None:
+    def _unchanged(self, dry_run: ApprovalRequest, *, will_delete: bool) -> None:
         self._say(
-            "The objects in these files need no change." if may_delete else "Nothing to change."
+            "The objects in these files need no change." if will_delete else "Nothing to change."
         )
         hooks = {step.planned.key for step in dry_run.steps if step.planned.is_hook_job}
         for notice in view_of(dry_run).notices:
@@ -120,26 +122,33 @@ class RunLog:
                 command_on(other, "cancel"),
             )
 
-    def leftovers(self, leftovers: Iterable[Leftover]) -> None:
-        """Name the objects that the files lack, and that the run does not delete."""
-        for leftover in leftovers:
-            target, state = (
-                leftover.target,
-                "still exists" if leftover.is_seen else "may still exist",
+    def _leftovers(self, situation: Situation, *, is_put_off: bool) -> None:
+        """Name the objects that the files lack, and that the run does not delete now."""
+        for notice in situation.plan.notices or ():
+            if notice.reason == LEFTOVERS_UNKNOWN:
+                self._warn(notice.text)
+        for leftover in situation.plan.leftovers or ():
+            target = leftover.target
+            if f"{target.kind} {target.name}" in self.left_out:
+                continue
+            lacked = f"The files no longer have {target.described}"
+            deletion = f"kubectl delete {target.group_kind.lower()}/{target.name}"
+            denials = (
+                own for own in situation.history.denials if target.identity in objects_of(own)
             )
-            source = "An earlier release" if leftover.released_at else "Helm's release"
-            had = f"{source} had {target.described}, which these files lack"
-            if leftover.taken_by:
-                self.screen.info(f"{had}. It stays, because {leftover.taken_by} has had it since.")
-            elif leftover.is_to_delete:
+            if denial := next(denials, None):
+                self._warn(f"{lacked}. It stays, because an approver has denied {denial.key}.")
+            elif leftover.fate is Fate.NAME:
                 self._warn(
-                    f"{had}. To have its deletion proposed, run this again after the release."
+                    f"{lacked}. It stays, because it may hold data. To end this warning, annotate "
+                    f"it with {KEEP}=keep, or if nothing needs it, propose its deletion",
+                    _proposal(deletion, target.namespace),
                 )
-            else:
+            elif is_put_off:
                 self._warn(
-                    f"{had}, and which {state}. If nothing needs it, not even a rollback, propose "
-                    "its deletion",
-                    _proposal(f"kubectl delete {resource_name(target)}", target.namespace),
+                    f"{lacked}. A run proposes its deletion once the release is in place. If it is "
+                    "in the way of that, propose it first",
+                    _proposal(deletion, target.namespace),
                 )
 
     def deleting(self, leftovers: Iterable[Leftover]) -> None:
@@ -147,7 +156,10 @@ class RunLog:
         self._say(f"The files no longer have {names}. Deleting that needs its own approval.")
 
     def kept(self, request: ApprovalRequest) -> None:
-        self._say(f"An approver has denied {request.key}, so its objects stay. No run asks again.")
+        self._say(
+            f"An approver has denied {request.key}, so its objects stay. The next commit asks "
+            f"again, unless they have the annotation {KEEP}=keep."
+        )
 
     def _warn(self, text: str, command: str = "") -> None:
         if text not in self._warnings:
@@ -167,7 +179,7 @@ def failure_message(
     return f"{own[0].key} has succeeded, but the run fails. {reason}" if own else reason
 
 
-def _reason(answer: _Explained) -> str:
+def _reason(answer: _Explained) -> str:  # noqa: PLR0911 - one return for each failure
     match answer:
         case Outdated(request):
             return f"A newer run has other files ({request.key}), so this one proposes nothing."
@@ -176,6 +188,12 @@ def _reason(answer: _Explained) -> str:
                 f"{request.key} of an earlier run can still give these objects other content: "
                 f"{title(request)}. Run this again after it has ended. If it is outdated: "
                 f"{command_on(request, 'cancel')}"
+            )
+        case DeleteFirst(leftovers):
+            return (
+                f"The files were not proposed, because they set replicas, and "
+                f"{listing(leftover.target.key for leftover in leftovers)} still exists. Run this "
+                "again once that is deleted, or remove the replicas from the files."
             )
         case ChangedSince(objects):
             return (
@@ -212,10 +230,8 @@ def _proposal(action: str, namespace: str | None) -> str:
 
 
 def cleanup_failure(error: Exception, leftovers: Iterable[Leftover]) -> str:
-    """Say why a run fails whose files are in place, and how to keep what they lack."""
-    targets = [leftover.target for leftover in leftovers]
+    """Say why a run fails whose deletion has not succeeded, and how to keep the objects."""
     return (
-        f"The files are in place, but {', '.join(target.described for target in targets)} may "
-        f"still exist. {error} The next run proposes the deletion again. To keep an object, give "
-        f"it the annotation {KEEP}=keep, or release it with that annotation before you remove it."
+        f"{listing(leftover.target.key for leftover in leftovers)} may still exist. {error} The "
+        f"next run proposes the deletion again. To keep an object, annotate it with {KEEP}=keep."
     )

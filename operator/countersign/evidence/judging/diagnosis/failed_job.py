@@ -9,7 +9,11 @@ from countersign.cluster.objects import has_condition
 from countersign.errors import ApiError, RejectedError
 from countersign.operations.bases.stamp import path_of
 from countersign.operations.model.plan_step import PlanStep
-from countersign.operations.objects.job_pods import last_pod_of, telling_container
+from countersign.operations.objects.job_pods import (
+    has_running_container,
+    last_pod_of,
+    telling_container,
+)
 from countersign.schema.notices import Notice
 from countersign.schema.object_key import ObjectKey
 
@@ -47,12 +51,8 @@ async def has_succeeded(api: Api, step: PlanStep) -> bool:
 
 
 async def may_be_running(api: Api, job: JsonObject) -> bool:
-    """Whether a container of a Job is running, or that cannot be read.
-
-    A Job whose pod cannot start, or waits for its next try, is not just slow.
-    """
+    """Whether a container of a Job is running, or that cannot be read."""
     try:
-        pod = await last_pod_of(api, job)
+        return await has_running_container(api, job)
     except ApiError:
         return True
-    return pod is not None and any(container.state == "running" for container in pod.containers)

@@ -41,6 +41,7 @@ from countersign.lifecycle.execution.observation.other_writers import (
     record_failed_verification,
 )
 from countersign.lifecycle.execution.steps.crash_recovery import CrashRecovery
+from countersign.lifecycle.execution.steps.hooks import check_hook_has_stopped
 from countersign.lifecycle.execution.steps.old_values import save_old_values
 from countersign.lifecycle.execution.steps.running_step import RunningStep
 from countersign.lifecycle.execution.steps.step_failures import StepFailures
@@ -105,6 +106,7 @@ class StepRunner:
             if planned and await self._crash_recovery.may_be_reverted(self._ref, planned):
                 raise RejectedError(OUTCOME_UNKNOWN, f"{planned.described} {_MAYBE_REVERTED}")
             has_new_baselines = await self._check_plan_and_record_baselines()
+            await check_hook_has_stopped(self._step)
             if self._stop.is_set():
                 return None
             if (step := await self._start()) is None:

@@ -32,8 +32,8 @@ def verified_after(
 
     The steps on a workload in ``repaired`` wait for all later steps that change it. Each range in
     ``manifests`` has the steps of one apply, all of which are written before any is verified. No
-    step waits beyond a test or one of the ``gates``, the Jobs of hooks. Those need the earlier
-    steps to be complete, and their failure has to stop the later ones.
+    step waits for a test, for one of the ``gates``, or beyond. Such steps, like the Job of a hook
+    or the start of a wave, need the earlier ones to be complete.
     """
     last: list[int | None] = [None] * len(drafts)
     for index in reversed(range(len(drafts))):
@@ -42,10 +42,11 @@ def verified_after(
         # Kubernetes accepts no custom resource until its definition is established.
         is_definition = step[1].target.kind == "CustomResourceDefinition"
         manifest = next((own for own in manifests if index in own and not is_definition), ())
-        tests = (at for at in range(index, len(drafts)) if drafts[at][0].is_test or at in gates)
+        tests = (at for at in range(index, len(drafts)) if drafts[at][0].is_test)
+        end = min((*tests, *(gate for gate in gates if gate > index), len(drafts)))
         awaited = (
             last[at] or at
-            for at, later in enumerate(drafts[index + 1 : next(tests, None)], index + 1)
+            for at, later in enumerate(drafts[index + 1 : end], index + 1)
             if at in manifest
             or _needs_later_step(step, later)
             or (is_repair and _is_part_of_repair(step, later))

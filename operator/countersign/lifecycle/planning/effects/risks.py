@@ -6,6 +6,8 @@ from typing import NamedTuple
 
 from countersign.api.approval_request import ApprovalRequest
 from countersign.cluster.interface import Api, ServiceAccount
+from countersign.lifecycle.planning.dry_runs.stamped_requests import StampedRequests
+from countersign.lifecycle.planning.effects.hook_peers import last_runs, peers_of_hooks
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.operations.impact.assessment import Assessor
 from countersign.operations.impact.blast_radius import Impact, measure
@@ -43,11 +45,19 @@ class Rater:
         async with self.measurements:
             return await measure(api, builder.drafts, builder.combined, in_turn)
 
-    async def rate(self, request: ApprovalRequest, builder: PlanBuilder, impact: Impact) -> Rating:
+    async def rate(
+        self,
+        request: ApprovalRequest,
+        builder: PlanBuilder,
+        impact: Impact,
+        earlier: StampedRequests,
+    ) -> Rating:
         """Rate the steps together with their rollbacks."""
+        drafts, jobs = builder.drafts, builder.hook_jobs
+        peers = peers_of_hooks(drafts, jobs, await last_runs(drafts, jobs, earlier))
         accounts = filter(None, {account_of_new_code(*drafted) for drafted in builder.assessed})
         writers = [sa for sa in accounts if self._is_writer and await self._is_writer(sa)]
-        assessor = Assessor(impact.radius, impact.using, writers, impact.has_all_pods)
+        assessor = Assessor(impact.radius, impact.using, writers, impact.has_all_pods, peers)
         assessed, reasons = assessor.assess(builder.assessed)
         if (risk := effective(assessed, request.spec.risk_level)) is not assessed:
             reasons = (*reasons, "the requester has raised it")

@@ -75,7 +75,7 @@ def _lack_of_reverse(plan: Plan) -> Iterator[NoRollback]:
 
 def _against_step(step: PlanStep, draft: Draft, later: Sequence[PlanStep]) -> Obstacle | None:
     """Return why it is not known to be safe to roll back a plan with this step, if so."""
-    is_deletion = step.is_deletion and not step.is_hook_job  # Its next step has the reason.
+    is_deletion = step.is_deletion and not step.is_hook_job  # Running the Job is the reason.
     applies = {
         Obstacle.PROGRAM: step.runs_program,
         Obstacle.NODE: step.target.kind == "Node",

@@ -8,12 +8,16 @@ from countersign.cluster.interface import Cluster
 from countersign.errors import ApiError, RejectedError
 from countersign.lifecycle.planning.dry_runs.actions import in_action, parse_actions
 from countersign.lifecycle.planning.dry_runs.dry_run import explained, split
+from countersign.lifecycle.planning.dry_runs.leftovers import Leftovers
 from countersign.lifecycle.planning.dry_runs.new_users import UsersOutsideUndo
 from countersign.lifecycle.planning.dry_runs.target_lookup import look_up
 from countersign.lifecycle.planning.steps import hooks
 from countersign.lifecycle.planning.steps.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
+from countersign.lifecycle.planning.steps.stages import Placed, Stage, stages_of
 from countersign.lifecycle.planning.steps.waits import WaitPlanner
+from countersign.operations.apply import Apply
+from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Operation
 from countersign.operations.model.wait import Wait, awaited
@@ -33,7 +37,8 @@ class ActionPlanner:
     waits: WaitPlanner
     restarts: NeededRestarts
     users: UsersOutsideUndo
-    _last_hooks: list[tuple[int, hooks.Placed]] = field(default_factory=list)
+    leftovers: Leftovers
+    _last_hooks: list[tuple[int, Stage]] = field(default_factory=list)
     """The hooks that follow a manifest and are not added yet, with the number of its action."""
     _kept: list[str] = field(default_factory=list)
     """For each deletion that an undo leaves out, who uses the object."""
@@ -56,7 +61,7 @@ class ActionPlanner:
                     await self._add_if_found(*next(wanted))
                 else:
                     later = await self._add(*next(wanted))
-                    self._last_hooks.extend((action.entry + 1, placed) for placed in later)
+                    self._last_hooks.extend((action.entry + 1, stage) for stage in later)
                 if seconds := action.own_timeout:
                     waits.own_timeouts |= dict.fromkeys(range(first, len(builder.drafts)), seconds)
         await self._add_last_hooks()
@@ -78,40 +83,57 @@ class ActionPlanner:
                 note = f"{awaited(target)} does not exist, so its deletion is left out."
                 self.waits.notes.append(note)
 
-    async def _add(self, operation: Operation, undone: str | None) -> list[hooks.Placed]:
+    async def _add(self, operation: Operation, undone: str | None) -> list[Stage]:
         """Add the steps of one action, except the hooks that come last. Returns those."""
         if operation.values_from and undone is None:
             message = "Only kubectl countersign undo can restore saved values."
             raise RejectedError("Invalid", message)
         await self._check_account(operation, undone)
         operation = await look_up(self.request, operation, self.builder.view)
-        first = len(self.builder.drafts)
-        later = []
-        if operation.has_hooks and undone is None:
-            for placed in await hooks.in_order(self.request, operation, self.builder.view):
-                if placed.hook is HookPhase.AFTER:
-                    later.append(placed)
-                else:
-                    await self._add_placed(placed)
-        else:
+        if not (isinstance(operation, Apply) and operation.has_stages and undone is None):
+            first = len(self.builder.drafts)
             await self._add_steps(operation, undone)
-        if operation.manifest:
-            self.builder.verify_together(first)
-        return later
+            if operation.manifest:
+                self.builder.verify_together(first)
+            return []
+        objects = operation.split(self.request.metadata.namespace)
+        is_new = await hooks.is_installation(self.request, objects, self.builder.view)
+        stages = stages_of(objects, is_installation=is_new)
+        for stage in (stage for stage in stages if stage.phase is not HookPhase.AFTER):
+            await self._add_stage(stage)
+        return [stage for stage in stages if stage.phase is HookPhase.AFTER]
 
     async def _add_last_hooks(self) -> None:
-        for number, placed in self._last_hooks:
+        for number, stage in self._last_hooks:
             with in_action(self.request, number):
-                await self._add_placed(placed)
+                await self._add_stage(stage)
         self._last_hooks.clear()
 
-    async def _add_placed(self, placed: hooks.Placed) -> None:
+    async def _add_stage(self, stage: Stage) -> None:
+        request, builder = self.request, self.builder
+        if stage.is_gate:
+            builder.add_gate()
+        # Without verification, nothing shows that the Jobs have ended, and need no hook anymore.
+        for placed in stage.deleted if request.spec.verify.enabled else ():
+            await self._add_deletion(placed, stage.phase)
+        for placed in stage.written:
+            if await hooks.has_last_run(request, placed, builder.view):
+                await self._add_deletion(placed, stage.phase)
+        start = len(builder.drafts)
+        for placed in stage.written:
+            first = len(builder.drafts)
+            with hooks.with_advice(placed):
+                await self._add_steps(placed.operation, None)
+            builder.mark_as_hook(first, placed.hook)
+        builder.verify_together(start)
+        # The restarts that a run adds to the ordinary objects can be a part of their repair.
+        if stage.is_gate and stage.phase is not HookPhase.TOGETHER:
+            builder.add_gate()
+
+    async def _add_deletion(self, hook: Placed, phase: HookPhase) -> None:
         first = len(self.builder.drafts)
-        if deletion := await hooks.deletion_before(self.request, placed, self.builder.view):
-            await self._add(deletion, None)
-        with hooks.with_advice(placed):
-            await self._add_steps(placed.operation, None)
-        self.builder.mark_as_hook(first, placed.hook)
+        await self._add(DeleteResource(target=hook.operation.one), None)
+        self.builder.mark_as_hook(first, phase)
 
     async def _add_steps(self, operation: Operation, undone: str | None) -> None:
         """Dry-run an operation on each of its targets, and add a step for each."""
@@ -126,6 +148,8 @@ class ActionPlanner:
                 self.waits.notes.append(why)
                 continue
             own = on_one.as_reverse() if undone else on_one.for_request(request.metadata.uid)
+            if isinstance(own, Apply) and own.one in self.leftovers.freed:
+                own = own.with_parameters(force_conflicts=True)
             await builder.add(request, own, undone)
 
     async def _check_account(self, operation: Operation, undone: str | None) -> None:

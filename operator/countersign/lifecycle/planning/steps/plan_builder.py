@@ -39,7 +39,7 @@ from countersign.operations.model.hook_phase import HookPhase
 from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.plan_format import MAX_STEPS, SEQUENCE_FORMAT, VALUE_LIMIT
 from countersign.operations.model.plan_step import Danger, PlanStep
-from countersign.operations.model.target import FUTURE_UID
+from countersign.operations.model.target import FUTURE_UID, Identity
 from countersign.operations.model.template_version import TemplateVersion
 from countersign.operations.reverse.secret_owners import why_secret_could_be_deleted
 from countersign.schema.notices import VERIFIED_TOGETHER, Notice
@@ -112,6 +112,7 @@ class PlanBuilder:
         self._simulation = Simulation(self._api_after_earlier_steps) if is_sequence else None
         self._steps = list(steps)
         self._manifests: list[range] = []
+        self._gates: set[int] = set()
         self.view: Api = self._simulation or self._api_after_earlier_steps
 
     async def add(
@@ -178,13 +179,12 @@ class PlanBuilder:
         self._steps[first:] = (replace(step, hook=hook) for step in self._steps[first:])
 
     def verify_together(self, first: int) -> None:
-        """Group the steps from index ``first`` on, to be verified only once all are written.
+        """Group the steps from index ``first`` on, to be verified only once all are written."""
+        self._manifests.append(range(first, len(self._steps)))
 
-        The hooks before and after the ordinary objects are verified one by one.
-        """
-        steps = enumerate(self._steps[first:], first)
-        if own := [index for index, step in steps if step.hook in (None, HookPhase.TOGETHER)]:
-            self._manifests.append(range(own[0], own[-1] + 1))
+    def add_gate(self) -> None:
+        """Let the next step start only after all steps so far have been verified."""
+        self._gates.add(len(self._steps))
 
     async def _dry_run(
         self, request: ApprovalRequest, operation: Operation
@@ -230,6 +230,12 @@ class PlanBuilder:
         return [(each.operation, each.draft) for each in self._steps]
 
     @property
+    def hook_jobs(self) -> set[Identity]:
+        """The Jobs that the steps run as hooks."""
+        hooks = (step.draft.target for step in self._steps if step.hook)
+        return {target.identity for target in hooks if target.kind == "Job"}
+
+    @property
     def assessed(self) -> list[Drafted]:
         """All changes that count toward the plan's risk, including those of its rollback."""
         return [*each.assessed for each in self._steps]
@@ -271,12 +277,7 @@ class PlanBuilder:
     def _verified_after(self) -> list[int | None]:
         """For each step, the index of the later step after which it is verified, or None."""
         drafts = self.drafts
-        gates = [
-            index
-            for index, step in enumerate(self._steps)
-            if step.hook in (HookPhase.BEFORE, HookPhase.AFTER) and step.draft.target.kind == "Job"
-        ]
-        return verified_after(drafts, unavailable_workloads(drafts), self._manifests, gates)
+        return verified_after(drafts, unavailable_workloads(drafts), self._manifests, self._gates)
 
     @property
     def replaced_in_turn(self) -> list[int]:
@@ -341,14 +342,15 @@ class PlanBuilder:
         If it ``must_match``, this raises ``StaleError`` for other changes than the approved ones.
         """
         # In a plain plan, no later step depends on a deletion, so it may find nothing to delete.
-        # Nor does it matter whether the finished Job of a hook has expired meanwhile.
-        may_be_gone = step.is_deletion and (self._simulation is None or step.is_hook_job)
+        # Nor does it matter whether the last run of a hook has expired meanwhile.
+        may_be_gone = step.is_deletion and (self._simulation is None or step.clears_hook)
         try:
             await self.add(request, step.operation)
         except RejectedError as error:
             if may_be_gone and error.reason == "TargetNotFound":
                 return
             raise
+        self.mark_as_hook(len(self._steps) - 1, step.hook)
         draft = self._steps[-1].draft
         is_other = draft.target.uid != step.target.uid or not draft.changes
         if may_be_gone and is_other and self._simulation is None:

@@ -7,7 +7,9 @@ from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.operations.impact.restarts import ChangedKeys
 from countersign.operations.model.plan_step import PlanStep, are_written_together
 from countersign.operations.objects.hooks import is_hook
-from countersign.schema.notices import HOOK, RUNS_TOGETHER, Notice
+from countersign.operations.objects.releases import release_of
+from countersign.schema.notices import HOOK, RUNS_TOGETHER, TAKEN_OVER, Notice
+from countersign.schema.object_key import ObjectKey
 
 _AS_HOOK = "To run the Job first, give it the annotation helm.sh/hook: pre-upgrade."
 
@@ -15,7 +17,8 @@ _AS_HOOK = "To run the Job first, give it the annotation helm.sh/hook: pre-upgra
 def file_warnings(
     steps: Sequence[PlanStep], drafts: Sequence[Drafted], *, is_verified: bool
 ) -> Iterator[Notice]:
-    """Yield the warnings about when Jobs and hooks run."""
+    """Yield the warnings about when Jobs and hooks run, and about whose objects they are."""
+    yield from _taken_from_other_releases(drafts)
     yield from _jobs_beside_rollouts(steps)
     yield from _jobs_before_their_settings(steps, drafts)
     if not is_verified and (job := next((s.key for s in steps if s.is_hook_job), None)):
@@ -32,6 +35,17 @@ def file_warnings(
             "annotations neither delay it, nor make it run again."
         )
         yield Notice.of(HOOK, text, others[0]).also_for(len(others) - 1)
+
+
+def _taken_from_other_releases(drafts: Sequence[Drafted]) -> Iterator[Notice]:
+    taken: dict[str, list[ObjectKey]] = {}
+    for _, draft in drafts:
+        old, new = release_of(draft.live), release_of(draft.after)
+        if old and new and old != new:
+            taken.setdefault(old, []).append(draft.target.key)
+    for release, (first, *others) in taken.items():
+        text = f"This takes {first} over from the release {release}, whose files must not have it."
+        yield Notice.of(TAKEN_OVER, text, first).also_for(len(others))
 
 
 def _jobs_beside_rollouts(steps: Sequence[PlanStep]) -> Iterator[Notice]:

@@ -7,7 +7,9 @@ from countersign.operations.model.plan_format import MAX_WARNINGS
 from countersign.schema.notices import (
     AUTOSCALED,
     CONFIG_MAP_UNKNOWN,
+    DEPENDENTS,
     HOOK,
+    LEFTOVERS_UNKNOWN,
     MAX_NOTICES,
     MERGE_UNSEEN,
     MISSING_CONFIG_MAP,
@@ -17,6 +19,7 @@ from countersign.schema.notices import (
     NOT_COMPARED,
     NOT_HELD,
     RUNS_TOGETHER,
+    TAKEN_OVER,
     URL_FAILING,
     VERIFIED_TOGETHER,
     Notice,
@@ -29,6 +32,7 @@ _REASONS = (
     NOT_COMPARED,  # Automatic approval waits for it.
     "HeldElsewhere",  # It reports success without having its effect.
     *("SideEffect", "RollbackDeletesData", NETWORK_POLICY),  # It does more than its changes show.
+    *(DEPENDENTS, TAKEN_OVER, LEFTOVERS_UNKNOWN),
     *(RUNS_TOGETHER, HOOK),  # It runs in another order than its files suggest.
     *(MISSING_CONFIG_MAP, MISSING_SERVICE),
     *("WillFail", "UrlsIgnored", URL_FAILING, "DoubtfulCheck", "EndsHold", "ReplicasNotRestored"),

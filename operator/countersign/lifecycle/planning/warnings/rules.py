@@ -10,6 +10,7 @@ from countersign.api.duration import format_duration
 from countersign.cluster.interface import Api
 from countersign.lifecycle.planning.dry_runs.dependencies import Drafted
 from countersign.lifecycle.planning.rollback.default_rollback import stored_data_warnings
+from countersign.lifecycle.planning.warnings.dependents import dependents_warnings
 from countersign.lifecycle.planning.warnings.files import file_warnings
 from countersign.lifecycle.planning.warnings.missing_config_maps import missing_config_maps
 from countersign.lifecycle.planning.warnings.missing_services import missing_services
@@ -75,6 +76,7 @@ _RULES: tuple[Rule, ...] = (
     _rollouts_beyond_timeout,
     lambda s: missing_config_maps(s.api, s.drafts, s.plan.steps),
     lambda s: missing_services(s.api, s.drafts),
+    lambda s: dependents_warnings(s.api, s.drafts),
     lambda s: network_policy_warnings(s.api, s.drafts),
     lambda s: stored_data_warnings(s.request, s.drafts),
     lambda s: file_warnings(s.plan.steps, s.drafts, is_verified=s.verification.enabled),

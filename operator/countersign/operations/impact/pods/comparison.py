@@ -61,11 +61,26 @@ def powers_of_new_object(template: JsonObject) -> list[Power]:
 
     There are no earlier images to compare with, and the volumes stand for their mounts.
     """
-    plain = _Pod(_PLAIN_POD)
-    had = _keys((*plain.shared, *_without_files(next(containers_of(_PLAIN_POD)))))
+    had = _keys_of_plain_pod()
     own = (*_without_files(container) for container in containers_of(template))
     powers = (*own, *_Pod(template).shared)
     return [power for power in powers if power.danger != OTHER_IMAGE and not power.is_among(had)]
+
+
+def stays_within(template: JsonObject, other: JsonObject) -> bool:
+    """Whether pods have no access or repository beyond those of another template.
+
+    What a pod without any settings can do does not count, because anyone can create one.
+    """
+    anyones, gained = (
+        _keys_of_plain_pod(),
+        _gained_powers(with_new_names(other, template), template),
+    )
+    return all(power.is_among(anyones) for power in gained)
+
+
+def _keys_of_plain_pod() -> set[Key]:
+    return _keys((*_Pod(_PLAIN_POD).shared, *_without_files(next(containers_of(_PLAIN_POD)))))
 
 
 def changed_powers(
@@ -77,6 +92,13 @@ def changed_powers(
     added is compared with the least that the others have, but can use the image or the user of
     any of them. Claims that the pods lose are included, because their data is then missing.
     """
+    lost = _lost_claims(_Pod(before, claim_templates), _Pod(after, claim_templates))
+    return [*_gained_powers(before, after, claim_templates), *lost]
+
+
+def _gained_powers(
+    before: JsonObject, after: JsonObject, claim_templates: Collection[str] = ()
+) -> list[Power]:
     old, new = _Pod(before, claim_templates), _Pod(after, claim_templates)
     containers = list(containers_of(before)) or containers_of(_PLAIN_POD)
     had = {container.name: _keys(old.of(container)) for container in containers}
@@ -99,7 +121,7 @@ def changed_powers(
 
     gained = [*gained_by(container) for container in containers_of(after)]
     gained += (power for power in new.shared if not power.is_among(anywhere))
-    return [*gained, *_lost_claims(old, new)]
+    return gained
 
 
 def _without_files(container: Container) -> list[Power]:

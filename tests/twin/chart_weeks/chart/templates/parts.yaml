@@ -12,7 +12,7 @@ metadata:
   name: service
   labels: {{ include "labels" . }}
 spec:
-  selector: {app: web}
+  selector: {part: web}
   ports: [{name: http, port: 80, targetPort: 8080}]
 {{- end }}
 {{- if not (has "kept" .Values.disabled) }}
@@ -24,7 +24,7 @@ metadata:
   labels: {{ include "labels" . }}
   annotations: {helm.sh/resource-policy: keep}
 spec:
-  selector: {app: web}
+  selector: {part: web}
   ports: [{name: metrics, port: 9090}]
 {{- end }}
 {{- if not (has "ingress" .Values.disabled) }}
@@ -34,6 +34,9 @@ kind: Ingress
 metadata:
   name: ingress
   labels: {{ include "labels" . }}
+  {{- with .Values.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
   defaultBackend:
     service: {name: service, port: {number: 80}}
@@ -63,7 +66,22 @@ spec:
           restartPolicy: Never
           containers:
           - name: main
-            image: example/report:{{ .Values.workloads.worker.tag }}
+            image: example/report:{{ .Values.workloads.web.tag }}
             env:
             - {{ include "variable" "format" }}
+{{- end }}
+{{- if .Values.autoscaling }}
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: autoscaler
+  labels: {{ include "labels" . }}
+spec:
+  minReplicas: 2
+  maxReplicas: 3
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: {{ .Values.workloads.web.kind }}
+    name: {{ default "web" .Values.workloads.web.name }}
 {{- end }}

@@ -4,19 +4,21 @@
 apiVersion: apps/v1
 kind: {{ $own.kind }}
 metadata:
-  name: {{ $name }}
+  name: {{ default $name $own.name }}
   labels: {{ include "labels" $ }}
 spec:
+  {{- if not (and (eq $name "web") $.Values.autoscaling) }}
   replicas: 1
+  {{- end }}
   {{- if eq $name "web" }}
   # A hook that does not wait for this rollout starts before its end.
   minReadySeconds: 1
   {{- end }}
   selector:
-    matchLabels: {app: {{ $name }}}
+    matchLabels: {app: {{ default $name $own.name }}, kind: {{ $own.kind }}}
   template:
     metadata:
-      labels: {app: {{ $name }}}
+      labels: {app: {{ default $name $own.name }}, kind: {{ $own.kind }}, part: {{ $name }}}
     spec:
       containers:
       - name: main
