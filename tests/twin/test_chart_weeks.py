@@ -12,10 +12,10 @@ import pytest
 from tests.support.cluster.own_operators import without_operator
 from tests.twin.chart_weeks.journal import recording
 from tests.twin.chart_weeks.play import play
-from tests.twin.chart_weeks.week import KINDS_OF_CHANGES, generate
+from tests.twin.chart_weeks.week import EXPIRY, KINDS_OF_CHANGES, generate
 from tests.twin.comparisons import SEEDS
 
-FIXED = 2534
+FIXED = 3118
 CHOSEN = SEEDS if os.environ.get("SEED") else (FIXED,)
 
 
@@ -48,4 +48,4 @@ def test_a_pipeline_releases_a_chart_as_helm_does(cluster, operator, tmp_path, c
 
 def test_the_fixed_week_has_most_kinds_of_changes():
     kinds = {*commit.changes for commit in generate(FIXED).commits}
-    assert KINDS_OF_CHANGES - kinds == {"remove a hook"}
+    assert KINDS_OF_CHANGES - kinds == {"nothing", EXPIRY}

@@ -60,7 +60,7 @@ def step_views(
             view = replace(view, summary=view.target)  # The title and the net change have the rest.
         has_notes = step.errors or step.planned.waits or step.planned.waits_before
         is_left_over = has_failed and step.applied is not False  # The result names its number.
-        is_minor = is_routine(step.planned) or way == "Run"
+        is_minor = is_routine(step.planned) or way == "Run" or step.planned.ends_temporary_hook
         yield replace(
             view,
             is_routine=is_minor and not (has_notes or is_left_over),

@@ -140,9 +140,11 @@ class Player:
         command = [
             str(file) if word == "release/" else word for word in guide_command("1h", release)
         ]
-        with self._started(
-            command + [f"--verify-timeout={_STUCK_AFTER}"] * commit.is_stuck
-        ) as process:
+        if commit.values["autoscaling"]:  # It gets no metrics here, so its health stays unknown.
+            command[command.index("healthy")] = "end"
+        if commit.values["autoscaling"] or commit.is_stuck:
+            command.append(f"--verify-timeout={_STUCK_AFTER}")
+        with self._started(command) as process:
             while process.poll() is None:
                 eventually(
                     lambda: self._approve() or process.poll() is not None,

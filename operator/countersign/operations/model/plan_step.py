@@ -334,9 +334,15 @@ class PlanStep(Model):
         return self.hook is not None and self.is_deletion
 
     @property
+    def ends_temporary_hook(self) -> bool:
+        """Whether it deletes a hook that an earlier step has created."""
+        return self.clears_hook and self.target.uid == FUTURE_UID
+
+    @property
     def creates_job(self) -> bool:
         """Whether it creates a Job from a manifest. Its reverse can only stop that Job."""
-        return self.target.kind == "Job" and self.target.uid in (None, FUTURE_UID)
+        is_new = self.target.uid in (None, FUTURE_UID) and not self.is_deletion
+        return self.target.kind == "Job" and is_new
 
     @property
     def starts_job(self) -> bool:

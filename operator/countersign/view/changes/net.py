@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from countersign.i18n.language import ENGLISH, Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_changes import is_only_record
 from countersign.operations.impact.dangerous_changes import dangers_of_step, severity
 from countersign.operations.impact.dangers import RULES
 from countersign.operations.model.change import Change, changes_template, is_hidden
@@ -111,6 +112,10 @@ def net_change(
     if net.omitted and may_join:
         net = _fitted(_joined(objects, language), language)
     notes = [*_routine(plan)] if has_news else []
+    last = {step.target.identity: step for step in plan.steps}
+    if count := sum(step.ends_temporary_hook for step in last.values()):
+        text = Phrase("{count} hook is deleted afterward.", "{count} hooks are deleted afterward.")
+        notes.append(text.of(count=count))
     if any(_sets_hidden_value(step, old_values) for step in plan.steps):
         notes.append(Phrase("Hidden values are from the object. Only its readers can see them."))
     return replace(net, routine=tuple(map(language.word, notes)))
@@ -201,6 +206,11 @@ def _routine(plan: Plan) -> Iterator[Phrase]:
             "Version labels or checksums change in {count} object.",
             "Version labels or checksums change in {count} objects.",
         ).of(count=len(marked))
+    if count := sum(is_routine(step) and is_only_record(step.in_full) for step in plan.steps):
+        yield Phrase(
+            "Only the record of its file or release changes in {count} object.",
+            "Only the record of their files or release changes in {count} objects.",
+        ).of(count=count)
     changed = {step.target.identity for step in plan.steps if step.changes}
     if same := {step.target.identity for step in plan.steps if step.operation.manifest} - changed:
         text = Phrase("{count} object is unchanged.", "{count} objects are unchanged.")

@@ -9,6 +9,7 @@ from typing import Literal, NamedTuple
 
 from countersign.i18n.language import Language
 from countersign.i18n.phrase import Phrase
+from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.impact.dangerous_changes import dangers_of_step
 from countersign.operations.model.change import (
     DELETED_OBJECT,
@@ -145,10 +146,10 @@ def version_marks_of(step: PlanStep) -> set[FieldPath]:
 
 
 def is_routine(step: PlanStep) -> bool:
-    """Whether a step applies an object in which at most its own version labels change."""
+    """Whether a step applies an object in which at most its version labels or records change."""
     marks = {path for path in version_marks_of(step) if path.is_within("metadata")}
     is_plain = bool(step.operation.manifest) and not step.replaces_stuck_pods
-    return is_plain and all(change.path in marks for change in step.in_full)
+    return is_plain and all(change.path in marks for change in without_record(step.in_full))
 
 
 def saved_key(step: PlanStep, path: FieldPath, side: str) -> ValueKey:

@@ -23,11 +23,12 @@ from countersign.operations.model.version_marks import without_version_marks
 
 
 def shown_plan(plan: Plan) -> Plan:
-    if not any(step.shown for step in plan.steps):
+    if not any(step.shown or step.ends_temporary_hook for step in plan.steps):
         return plan
     steps = [_with_each_reference_once(shown_step(step), plan) for step in plan.steps]
     for index, step in enumerate(steps):
-        if makes_way(plan.steps, index) == "Run":  # It is a part of running the hook again.
+        # These deletions are a part of running a hook.
+        if makes_way(plan.steps, index) == "Run" or step.ends_temporary_hook:
             steps[index] = step.model_copy(update={"changes": (), "all_changes": ()})
     return plan.model_copy(update={"steps": tuple(steps)})
 

@@ -90,7 +90,7 @@ def _check_pod(earlier: Sequence[Drafted], operation: Operation, pod: Pod) -> No
         raise RejectedError(error.reason, f"{error}{advice}")
 
 
-def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
+def why_not_validated(earlier: Sequence[Drafted], operation: Operation, draft: Draft) -> str | None:
     """Return why the dry run of a step does not prove that it is valid; None if it does.
 
     A dry run validates a change to the stored object, and not to the state that earlier steps
@@ -99,7 +99,7 @@ def why_not_validated(earlier: Sequence[Drafted], draft: Draft) -> str | None:
     if not draft.changes:
         return None
     if draft.target.uid == FUTURE_UID:
-        return "an earlier step creates the object"
+        return None if operation.is_deletion else "an earlier step creates the object"
     same = (other for _, other in earlier if other.target.uid == draft.target.uid is not None)
     if any(change.path.matches(*_ONE_WAY) for other in same for change in other.changes):
         return "an earlier step restricts later changes"

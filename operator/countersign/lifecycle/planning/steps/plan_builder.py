@@ -151,7 +151,7 @@ class PlanBuilder:
             combined = replace(draft, live=present, changes=_changes_from_original(same, draft))
         if same:  # The state of the target is reported once, by the first step.
             draft = replace(draft, state=None)
-        not_validated = assumed or why_not_validated(earlier, draft)
+        not_validated = assumed or why_not_validated(earlier, operation, draft)
         rollback = await self._rollbacks.plan(
             earlier, operation, draft, _replacing_workload(operation, draft), len(earlier)
         )
