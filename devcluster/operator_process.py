@@ -32,7 +32,7 @@ class OperatorProcess(Process):
             "KUBECONFIG": str(kubeconfig),
             "COUNTERSIGN_PROBE_PORT": str(self.probe_port),
             # Simulated pods never fail, and these would delay each result and its trust by minutes.
-            "COUNTERSIGN_CHECK_HELPED": "false",
+            "COUNTERSIGN_CHECK_HELPED": os.environ.get("COUNTERSIGN_CHECK_HELPED", "false"),
             "COUNTERSIGN_OBSERVE_SECONDS": os.environ.get("COUNTERSIGN_OBSERVE_SECONDS", "0"),
             "PYTHONUNBUFFERED": "1",
         }

@@ -151,6 +151,7 @@ def test_nothing_can_delete_until_the_archive_is_on_and_then_only_what_it_should
         assert left() == {"change", "open"}
 
 
+@pytest.mark.extended
 def test_an_upgrade_from_0_7_0_deletes_nothing_and_grants_nothing_new(tmp_path: Path) -> None:
     older = released.check_out(tmp_path / "released", "0.7.0") / "charts/countersign"
     team = {"proposers": ["on-call"], "protection": {"mode": "refuse"}}

@@ -129,6 +129,7 @@ def test_an_upgrade_in_the_middle_of_an_approval_loses_nothing_and_an_uninstall_
     helm.run("uninstall", "countersign", *NAMESPACE)
 
 
+@pytest.mark.extended
 def test_an_upgrade_closes_an_index_that_was_open_to_all_users(
     cluster: Cluster, helm: Helm, tmp_path: Path
 ) -> None:

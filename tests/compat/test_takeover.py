@@ -115,6 +115,7 @@ def test_each_request_runs_once_and_the_old_operator_runs_no_new_plan(bare, tmp_
     assert changes == [1, 1, 1, 0, 1]
 
 
+@pytest.mark.extended
 def test_a_plan_that_shows_what_is_now_hidden_keeps_its_approval(bare, tmp_path):
     bare.install(released.check_out(tmp_path / "old", WITHOUT_CONDITIONS) / "manifests/cluster")
     team = Team.new(bare, account="all")

@@ -129,6 +129,7 @@ def test_the_demo_in_chinese_and_the_one_with_all_chapters(others, option: str) 
 
 
 @pytest.mark.skipif(not shutil.which("micromamba"), reason="it requires micromamba")
+@pytest.mark.extended
 def test_without_a_download_the_demo_runs_on_the_older_kubernetes_of_conda_forge(
     folder: Path, tmp_path: Path
 ) -> None:

@@ -179,6 +179,7 @@ def cluster_with_a_webhook_authorizer(folder):
         server.shutdown()
 
 
+@pytest.mark.extended
 def test_an_approval_that_only_a_webhook_authorizer_allows_still_counts(tmp_path):
     with cluster_with_a_webhook_authorizer(tmp_path) as cluster:
         cluster.start_operator()

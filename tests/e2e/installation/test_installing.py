@@ -90,6 +90,7 @@ def test_changed_policies_replace_those_that_another_tool_has_installed(
     assert matched(bare) == [CHANGED] * len(policies)
 
 
+@pytest.mark.extended
 def test_only_teams_can_read_the_index_and_an_upgrade_keeps_other_readers(
     installed: tuple[Cluster, str],
 ) -> None:

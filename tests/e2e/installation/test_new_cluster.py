@@ -147,6 +147,7 @@ def assert_nothing_has_run(shop: Team) -> None:
     assert shop.revisions() <= 1
 
 
+@pytest.mark.extended
 def test_no_copy_runs_although_it_is_restored_before_the_admission_policies(backup):
     with start(Options(install=False)) as cluster:
         kubectl = Kubectl(cluster.kubeconfig, backup.folder / "cache")

@@ -407,3 +407,19 @@ def test_the_dry_run_after_a_request_has_only_its_files():
     [kept] = bodies.only_files({"spec": {"steps": [*others, files]}})["spec"]["steps"]
     assert kept["operation"]["apply"] == {"manifest": "a", "forceConflicts": True}
     assert bodies.only_files({"spec": {"steps": others}}) is None
+
+
+@pytest.mark.parametrize(("recovers", "expected"), [(True, Pass), (False, NotHealthy)])
+@in_virtual_time
+async def test_a_retry_passes_once_a_neighbor_that_went_down_has_recovered(recovers, expected):
+    shop, files = Releases(FIRST), replace(ONLY_WEB, web="2")
+    own = await shop.propose(files)
+    execution = await shop.approve(own)
+    await asyncio.sleep(5)
+    for pod in shop.worker.pods:
+        shop.worker.lose(pod, deleted_after=200 if recovers else 3000)
+    await execution
+    assert (own.phase, own.request.status.outcome.health) == ("Succeeded", "Unknown")
+    await asyncio.sleep(240)
+    run, _, plan = await shop.start_run(files)
+    assert type(answer_for(shop.situation(run, plan))) is expected

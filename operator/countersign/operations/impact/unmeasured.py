@@ -7,6 +7,7 @@ this module lists the kind and the change as measured.
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.metadata import controller_of, custom_owner_of
 from countersign.cluster.objects import number, part
+from countersign.operations.bases.dry_run_changes import without_record
 from countersign.operations.model.affected_pods import POD_CONTROLLERS, loses_label, of_unknown_kind
 from countersign.operations.model.change import Change, touches
 from countersign.operations.model.operation import Draft, Operation
@@ -24,7 +25,7 @@ _MEASURED_CREATIONS = (_MEASURED | {"Namespace", "Service"}) - {"Pod", "Job"}
 def unmeasured(operation: Operation, draft: Draft) -> str:
     """Name what is not known, as a noun phrase; empty if all was measured."""
     target = operation.one
-    if not draft.changes:
+    if not without_record(draft.changes):
         return ""
     if not operation.is_predictable:
         return "the effect of the code that it runs"
