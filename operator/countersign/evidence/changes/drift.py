@@ -20,6 +20,7 @@ from countersign.operations.objects.spelling import can_be_respelled, means_the_
 
 UID = FieldPath(("metadata", "uid"))
 
+_SHARED_MAPS = (("metadata", "annotations"), ("metadata", "labels"))
 How = Literal["replaced", "reverted", "changed"]
 
 
@@ -129,6 +130,8 @@ def _is_comparable(change: Change) -> bool:
     if not path.is_field or path.is_within("status") or path[-1] in TEMPLATE_RECORDS:
         return False
     if isinstance(path[-1], Element) and path[-1] == "order":
+        return False
+    if change.after == "{}" and path[-2:] in _SHARED_MAPS:  # It claims no key of a controller.
         return False
     return change.before != EMPTIED and not is_shortened(change.after)
 

@@ -381,7 +381,7 @@ RULES = (
         is_unknown_annotation,
         lambda field: (
             f"the annotation {_short(field.path[-1])} may give its pods a Secret, a container or "
-            "a role"
+            "a role, unlike one without a domain"
         ),
         Phrase("An injector or a cloud may act on this annotation."),
         Phrase("Sets an annotation of {name} that an injector or a cloud may act on."),

@@ -41,16 +41,20 @@ class SharedAccess(NamedTuple):
 def shared_access(
     job: JsonObject, dangers: Sequence[DangerousChange], peers: Sequence[Peer]
 ) -> SharedAccess | None:
-    """Compare a Job with the least risky peer that has all its access; None if none has.
+    """Compare a Job with the most similar peer that has all its access; None if none has.
 
     The access of two peers is never added up, because no existing pod has both.
     """
     template = part(job, *_OF_JOB.path)
-    covering = [peer for peer in peers if stays_within(template, peer.template)]
-    for peer in sorted(covering, key=lambda peer: peer.risk[0].rank):
-        if shared := [danger for danger in dangers if _is_shared(danger, template, peer)]:
-            return SharedAccess(shared, peer.risk)
-    return None
+    comparisons = [
+        SharedAccess(
+            [danger for danger in dangers if _is_shared(danger, template, peer)], peer.risk
+        )
+        for peer in peers
+        if stays_within(template, peer.template)
+    ]
+    useful = (shared for shared in comparisons if shared.dangers)
+    return min(useful, key=lambda shared: (-len(shared.dangers), shared.risk[0].rank), default=None)
 
 
 def _is_shared(danger: DangerousChange, template: JsonObject, peer: Peer) -> bool:

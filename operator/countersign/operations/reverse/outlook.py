@@ -64,6 +64,11 @@ def undo_outlook(plan: Plan, applied: Collection[int] | None = None) -> UndoOutl
             lasting[index] = LastingStep("blocked", next(blocking))
         elif not step.operation.is_restart or {*undone}.isdisjoint(step.restart_after or ()):
             lasting[index] = LastingStep("no-reverse")
+    # A temporary hook leaves nothing, apart from the work of a Job.
+    gone = {plan.steps[at].target.identity for at in changing if plan.steps[at].ends_temporary_hook}
+    for index in list(lasting):
+        if plan.steps[index].target.identity in gone and not plan.steps[index].creates_job:
+            del lasting[index]
     return UndoOutlook(tuple(undone), limits, lasting)
 
 

@@ -219,6 +219,7 @@ def _widest_gap(facts: Facts) -> Phrase | None:
 def _gap_of_good_result(facts: Facts) -> Phrase | None:
     readings, steps = facts.readings, facts.plan.steps
     reported = {steps[reading.step].key for reading in readings.controllers}
+    reported |= {step.key for step in steps if step.ends_temporary_hook}
     if left := [at for at in facts.change.unverified_steps if steps[at].key not in reported]:
         if facts.has_one_step or not facts.request.reports_each_step:  # It has one verdict for all.
             return Phrase("Nothing shows whether it has taken effect.")

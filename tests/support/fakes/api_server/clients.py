@@ -23,7 +23,10 @@ Key = tuple[str, str]
 def body_of(of: ApprovalRequest | Incident | Playbook) -> JsonObject:
     """An object as the API server sends it."""
     kinds = {ApprovalRequest: KIND, Incident: INCIDENT_KIND, Playbook: PLAYBOOK_KIND}
-    return {"apiVersion": API_VERSION, "kind": kinds[type(of)], **of.to_json()}
+    body = {"apiVersion": API_VERSION, "kind": kinds[type(of)], **of.to_json()}
+    if labels := getattr(of.metadata, "labels", None):  # The models only read these.
+        body["metadata"]["labels"] = labels
+    return body
 
 
 class FakeIncidentRepository(IncidentRepository):

@@ -9,10 +9,12 @@ import pytest
 
 from countersign.cluster.interface import ObjectPath
 from countersign.cluster.kinds import Resource
+from countersign.evidence.changes.drift import drift
 from countersign.schema.models import format_seconds
 from tests.support.fakes.incident_pods import Behavior
 from tests.support.fakes.pod_controller import PodController
 from tests.support.harnesses import rollbacks
+from tests.support.harnesses.files import planned, web, with_metadata
 from tests.support.harnesses.reconciler import ReconcilerHarness, approved_harness
 from tests.support.harnesses.timelines import Timeline, Workload, proposed
 from tests.support.virtual_time import LoopClock, in_virtual_time
@@ -121,3 +123,10 @@ async def test_an_attempt_in_the_second_after_the_approval_needs_no_further_read
         await harness.reconcile()
         calls.append(harness.cluster.calls)
     assert calls[0] == calls[1]
+
+
+@pytest.mark.parametrize("field", ["annotations", "labels"])
+async def test_a_controller_may_fill_a_map_that_a_new_object_has_left_empty(field):
+    step = (await planned(with_metadata(web("new"), **{field: {}}))).request.status.plan.steps[0]
+    written = with_metadata(web("new"), **{field: {"stamp": "1"}})
+    assert drift(step, with_metadata(written, **{field: {"revision": "1"}}), written) == ()

@@ -96,6 +96,11 @@ async def test_only_what_has_had_the_access_before_lowers_the_risk(files, existi
     assert await risk_of(HOOK, files, existing) == "high"
 
 
+async def test_a_hook_is_compared_with_the_peer_that_has_most_of_its_dangers():
+    hook, last_run = (changed(body, annotations=ROLE) for body in (HOOK, LAST_RUN))
+    assert await risk_of(hook, [app()], [app(), last_run]) == "medium"
+
+
 async def test_a_new_tag_of_a_hook_gains_nothing_over_its_last_run():
     assert await risk_of(HOOK, [], [LAST_RUN]) == "medium"
 

@@ -6,6 +6,7 @@ import pytest
 
 from countersign.lifecycle.planning.planner import Planner
 from countersign.operations.model.risk import Risk
+from countersign.operations.reverse.outlook import undo_outlook
 from countersign.schema.resources import ADDED_RESTARTS
 from countersign.view.title import net_summary
 from tests.support.cases.objects import apply
@@ -181,6 +182,19 @@ async def test_a_temporary_hook_is_deleted_when_its_program_would_and_at_no_risk
     assert {step.risk for step in steps if step.is_deletion} <= {Risk.LOW}
 
 
+async def test_a_temporary_hook_is_not_missed_by_its_job_and_is_no_part_of_an_undo():
+    annotations = {HELM: "pre-upgrade", POLICY: "hook-succeeded"}
+    reader = job("migrate", annotations, envFrom=[{"configMapRef": {"name": "files"}}])
+    harness = await planned(web(), hook_map("files", annotations), reader)
+    assert warnings(harness, "MissingConfigMap") == warnings(harness, "NotValidated") == []
+    plan = harness.request.status.plan
+    outlook = undo_outlook(plan)
+    assert [plan.steps[index].target.name for index in outlook.undone] == ["web"]
+    assert [plan.steps[index].target.name for index in outlook.lasting] == ["migrate"]
+    summary = "\n".join(net_summary(harness.request))
+    assert "deleted" not in summary.replace("2 hooks are deleted afterward.", "")
+
+
 async def test_a_temporary_hook_that_still_exists_is_created_anew():
     hook = hook_map("sql", {HELM: "pre-upgrade", POLICY: "hook-succeeded"})
     harness = await planned(web(), hook, existing=[hook | {"data": {"A": "0"}}])
@@ -214,12 +228,14 @@ async def test_a_failed_release_follows_the_policies_once_no_job_runs(ends, poli
     await asyncio.sleep(5)
     [path] = (path for path in cluster.objects if path.plural == "jobs")
     if ends:
+        add_pod_of_job(cluster, cluster.objects[path], {"terminated": {"exitCode": 1}})
         cluster.change(path, lambda live: live.update(status=ended(live, "Failed")["status"]))
     else:
         add_pod_of_job(cluster, cluster.objects[path])
     await execution
     assert harness.phase == "Failed"
     assert {path.name for path in cluster.objects} & {"block", "migrate"} == left
+    assert ("kubectl logs" in harness.details) == (ends and "migrate" in left)
     assert ("Step 1 is still in place" in harness.message) == ("block" in left), harness.message
 
 

@@ -146,8 +146,8 @@ class RunLog:
                 )
             elif is_put_off:
                 self._warn(
-                    f"{lacked}. A run proposes its deletion once the release is in place. If it is "
-                    "in the way of that, propose it first",
+                    f"{lacked}. Its deletion is proposed by the run that finds the release in "
+                    "place. If it is in the way, propose that first",
                     _proposal(deletion, target.namespace),
                 )
 

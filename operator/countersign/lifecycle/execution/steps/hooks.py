@@ -65,5 +65,10 @@ async def _delete(step: RunningStep, uid: str) -> None:
     except RefusedError as error:
         log.warning("failed to delete a hook", error=str(error))
         return
+    failure = step.journal.progress.failure
     if not step.planned.creates_job:  # What a Job has done stays.
         step.note(removed=True)
+    elif failure and failure.diagnosis and failure.step == step.ref.index:
+        # The advice was to read its log.
+        diagnosis = failure.diagnosis.model_copy(update={"advice": ()})
+        step.journal.update(failure=failure.model_copy(update={"diagnosis": diagnosis}))

@@ -100,7 +100,8 @@ class RollbackPlanner:
                 raise explained(self.request, operation, error) from error
             return StepRollback(replace(draft, undo=None))
         if draft.target.uid in _NEW:
-            await self._plan_deletion(planned, earlier)
+            if not operation.is_deletion:  # Deleting what the request has created needs no reverse.
+                await self._plan_deletion(planned, earlier)
             return planned
         lacks_undo = draft.undo is None and operation.writes_fields and operation.leaves_a_change
         if lacks_undo or operation.one.group_kind == "ConfigMap":

@@ -117,8 +117,9 @@ class ActionPlanner:
         for placed in stage.deleted if request.spec.verify.enabled else ():
             await self._add_deletion(placed, stage.phase)
         for placed in stage.written:
-            if await hooks.has_last_run(request, placed, builder.view):
-                await self._add_deletion(placed, stage.phase)
+            with hooks.with_advice(placed):
+                if await hooks.has_last_run(request, placed, builder.view):
+                    await self._add_deletion(placed, stage.phase)
         start = len(builder.drafts)
         for placed in stage.written:
             first = len(builder.drafts)

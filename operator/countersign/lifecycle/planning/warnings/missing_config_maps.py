@@ -36,8 +36,11 @@ async def missing_config_maps(
     known = dict(after_plan)
     warnings: list[Notice] = []
     of_rollback: list[Notice] = []
-    for (_, draft), step in zip(drafts, steps, strict=True):
+    so_far: dict[tuple[str | None, str], JsonObject | None] = {}
+    for (operation, draft), step in zip(drafts, steps, strict=True):
         namespace = draft.target.namespace
+        if operation.one.group_kind == "ConfigMap":
+            so_far[namespace, draft.target.name] = draft.after
         if step.rollback and draft.after is not None:
             of_rollback += (
                 _warning_of_rollback(draft, name)
@@ -48,7 +51,9 @@ async def missing_config_maps(
             if (namespace, name) not in known and len(known) < len(after_plan) + _MOST_READS:
                 known[namespace, name] = await _read(api, namespace, name)
             is_planned = (namespace, name) in after_plan
-            if config_map := known.get((namespace, name)):
+            # The Job of a hook has ended before a later step deletes its ConfigMap.
+            at_its_time = so_far.get((namespace, name)) if step.is_hook_job else None
+            if config_map := at_its_time or known.get((namespace, name)):
                 missing = keys - {"", *part(config_map, "data"), *part(config_map, "binaryData")}
                 warnings += (_warning_of_key(draft, name, key) for key in sorted(missing))
             elif config_map is not None or not is_planned:
