@@ -17,6 +17,7 @@ DEPENDS_ON = {
     "--anyway": ("--playbook",),
     "--as-group": ("--as",),
     "--for": ("--wait",),
+    "--release": ("--if-changed",),
     "--recursive": ("--file",),
     "--save": ("--agent",),
     "--step": ("--playbook",),

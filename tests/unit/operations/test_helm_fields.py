@@ -54,6 +54,23 @@ def test_only_what_helm_alone_owns_is_removed(spec, helms, others, file, left):
         {"manager": "kubectl-edit", "fieldsV1": {"f:spec": others} if others else {}},
     ]
     live = {"metadata": {"labels": {"a": "b"}, "managedFields": entries}, "spec": spec}
-    after = merge_patched(live, patch_in_place_of_helm({"metadata": {}, "spec": file}, live))
+    patch = patch_in_place_of_helm({"metadata": {}, "spec": file}, live, only_content=True)
+    after = merge_patched(live, patch)
     assert after["spec"] == (file if left is None else left)
     assert after["metadata"]["labels"] == {"a": "b"}
+
+
+@pytest.mark.parametrize(
+    ("manager", "is_helm"), [("helm", True), ("pulumi-provider", True), ("kubectl-annotate", False)]
+)
+def test_a_release_also_removes_the_metadata_of_whoever_has_marked_the_object(manager, is_helm):
+    marks = {
+        "labels": {"app.kubernetes.io/managed-by": "Helm"},
+        "annotations": {"meta.helm.sh/release-name": "web"},
+    }
+    metadata = {name: own | {"old": "1"} for name, own in marks.items()}
+    fields = {f"f:{name}": {f"f:{key}": {} for key in own} for name, own in metadata.items()}
+    entries = [{"manager": manager, "fieldsV1": {"f:metadata": fields}}]
+    live = {"metadata": metadata | {"managedFields": entries}}
+    after = merge_patched(live, patch_in_place_of_helm({"metadata": {}}, live, only_content=False))
+    assert {name: after["metadata"][name] for name in marks} == (marks if is_helm else metadata)

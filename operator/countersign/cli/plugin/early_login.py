@@ -19,6 +19,7 @@ COMMANDS = ("list", "show", "explain", "propose", "approve", "deny", "wait", "ca
 OPTIONS = {
     *("-n", "--namespace", "-A", "--all-namespaces", "-o", "--output", "--as", "--as-group"),
     *("-f", "-k", "--name", "-d", "--description", "--wait", "--for", "--timeout", "--if-changed"),
+    "--release",
     *("--mine", "--to-sign", "-y", "--yes", "-m", "--message", "--plan"),
 }
 """With any other option, such as ``--help``, ``--context`` or a typing error, the login waits."""

@@ -177,7 +177,9 @@ class Assessor:
 
 def _may_stop_pods(operation: Operation, draft: Draft) -> bool:
     """Whether a step can be the cause of the plan's impact. Other steps do not share its risk."""
-    return draft.live is not None and operation.affected_pods(draft.changes, draft.live) != NO_PODS
+    if draft.live is None:
+        return draft.after is None  # Otherwise, it creates its target.
+    return not draft.changes or operation.affected_pods(draft.changes, draft.live) != NO_PODS
 
 
 def _further_gains(dangers: Sequence[DangerousChange]) -> Iterator[str]:

@@ -235,7 +235,8 @@ async def test_a_failed_release_follows_the_policies_once_no_job_runs(ends, poli
     await execution
     assert harness.phase == "Failed"
     assert {path.name for path in cluster.objects} & {"block", "migrate"} == left
-    assert ("kubectl logs" in harness.details) == (ends and "migrate" in left)
+    if ends:
+        assert ("kubectl logs" in repr(harness.result)) == ("migrate" in left)
     assert ("Step 1 is still in place" in harness.message) == ("block" in left), harness.message
 
 
