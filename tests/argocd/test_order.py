@@ -23,7 +23,7 @@ KINDS = ("ConfigMap", "Service", "Deployment", "Job")
 def generated(random):
     """Return objects, and the phase and wave of each by its name."""
     objects, places = [], {}
-    for name in random.sample("abcdefghijklmnop", 10):
+    for name in (f"part-{letter}" for letter in random.sample("abcdefghijklmnop", 10)):
         kind, annotations = random.choice(KINDS), {}
         is_hook = kind == "Job" or (kind == "ConfigMap" and random.random() < 0.5)
         phase, wave = random.choice(("PreSync", "Sync", "PostSync")), random.choice((-2, 0, 1, 10))
@@ -61,20 +61,26 @@ def course(history, places):
     return events
 
 
+@pytest.fixture
+def journal(cluster, tmp_path):
+    """It has to precede the team, because it records only what happens from now on."""
+    with recording(cluster, tmp_path) as recorded:
+        yield recorded
+
+
 @pytest.mark.parametrize("seed", SEEDS if os.environ.get("SEED") else (1, 2, 3))
-def test_the_order_of_writes_is_that_of_argo_cd(seed, cluster, team, repository, follow, tmp_path):
+def test_the_order_of_writes_is_that_of_argo_cd(seed, cluster, journal, team, repository, follow):
     objects, places = generated(Random(seed))
     ours = Team.new(cluster, "all")
     team.kubectl("create", "rolebinding", "deployer", "--clusterrole=admin", "--group=gitops")
-    with recording(cluster, tmp_path) as journal:
-        repository.commit(*objects)
-        application = follow(self_heal=False)
-        operation = apply(*objects, clientSide=True)
-        status = ours.executed("release", operation=operation, observeFor="0s")
-        assert status["phase"] == "Succeeded", status["message"]
-        application.when(lambda own: operation_of(own).get("phase") == "Succeeded", "to be synced")
-        expected = course(journal.history(ours), places)
-        assert sum(len(names) for event, names in expected if event != "deletions") == len(objects)
-        # Argo CD deletes its hooks after it has reported the success.
-        eventually(lambda: len(course(journal.history(team), places)) >= len(expected), what="it")
-        assert course(journal.history(team), places) == expected
+    repository.commit(*objects)
+    application = follow(self_heal=False)
+    operation = apply(*objects, clientSide=True)
+    status = ours.executed("release", operation=operation, observeFor="0s")
+    assert status["phase"] == "Succeeded", status["message"]
+    application.when(lambda own: operation_of(own).get("phase") == "Succeeded", "to be synced")
+    expected = course(journal.history(ours), places)
+    assert sum(len(names) for event, names in expected if event != "deletions") == len(objects)
+    # Argo CD deletes its hooks after it has reported the success.
+    eventually(lambda: len(course(journal.history(team), places)) >= len(expected), what="it")
+    assert course(journal.history(team), places) == expected

@@ -106,6 +106,12 @@ async def test_files_without_any_workload_of_an_unnamed_release_need_a_name(shar
         assert fates(harness)["shop"] == "Delete"
 
 
+async def test_a_workload_that_is_to_be_kept_still_identifies_an_unnamed_release():
+    kept = with_metadata(web("db"), annotations={"helm.sh/resource-policy": "keep"})
+    harness = await dry_run(of("shop", kept), files=[kept], arguments="sha256:1")
+    assert fates(harness) == {"shop": "Delete"}
+
+
 async def test_the_second_of_two_pending_applications_with_one_name_is_stale():
     harness = await planned(web("second"), release="shop", arguments="sha256:1")
     planner, plan = Planner(harness.cluster, requests=None), harness.request.status.plan

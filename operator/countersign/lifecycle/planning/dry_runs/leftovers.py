@@ -94,12 +94,17 @@ async def leftovers_of(
         namespace,
         (resource for resource in kinds if resource.kind not in _NEVER_LEFT),
         labels=f"{RELEASE}={release}",
-        keep=lambda live: is_left_to_pipeline(live) and not is_leaving(live),
+        keep=lambda live: not is_leaving(live),
     )
     wanted = {(file.one.group, file.one.key) for file in files}
-    lacked = [listed for listed in labeled if listed.target.identity not in wanted]
+    in_files = [listed for listed in labeled if listed.target.identity in wanted]
+    lacked = [
+        listed
+        for listed in labeled
+        if listed.target.identity not in wanted and is_left_to_pipeline(listed.live)
+    ]
     if is_unnamed:
-        _check_same_application(release, labeled, lacked)
+        _check_same_application(release, [*in_files, *lacked], lacked)
     if not request.spec.dry_run:
         return Leftovers()
     lacked.sort(key=lambda listed: -rank_of_kind(listed.target.kind))
