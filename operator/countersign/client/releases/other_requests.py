@@ -1,6 +1,7 @@
 """Reads the requests that concern a run, and cancels those that it supersedes."""
 
 from collections.abc import AsyncIterator, Iterable
+from datetime import datetime
 from http import HTTPStatus
 from itertools import islice, takewhile
 
@@ -37,7 +38,10 @@ async def recent_requests(
     objects, since = objects_of(dry_run) | run.content.keys(), run.started.created - RECENT
 
     def is_wanted(item: JsonObject) -> bool:
-        if (request := read_or_none(item)) is None:
+        # Most requests of a day are earlier dry runs, and reading a plan takes long.
+        created = datetime.fromisoformat(item["metadata"]["creationTimestamp"])
+        is_earlier_dry_run = part(item, "spec").get("dryRun") and created < run.started.created
+        if is_earlier_dry_run or (request := read_or_none(item)) is None:
             return False
         is_of_release = has_files and labels_of(item).get(RELEASE) == run.release
         if not is_of_release and objects.isdisjoint(objects_of(request)):
@@ -51,11 +55,14 @@ async def recent_requests(
     return list(filter(None, map(read_or_none, items)))
 
 
-async def history_of(client: Client, run: Run, dry_run: ApprovalRequest) -> History:
+async def history_of(
+    client: Client, run: Run, dry_run: ApprovalRequest, known: Iterable[ApprovalRequest]
+) -> History:
     """Read how the release's earlier requests have ended, however old they are.
 
-    Raises ``ApiError``.
+    The ``known`` ones are not read again. Raises ``ApiError``.
     """
+    by_uid = {request.metadata.uid: request for request in known}
     namespace, content = dry_run.metadata.namespace, (dry_run.metadata.annotations or {})[CONTENT]
     url = ObjectPath(API_VERSION, PLURAL, namespace).url
     query = (("labelSelector", f"{RELEASE}={run.release}"),)
@@ -64,7 +71,8 @@ async def history_of(client: Client, run: Run, dry_run: ApprovalRequest) -> Hist
 
     async def requests(among: Iterable[JsonObject]) -> AsyncIterator[ApprovalRequest]:
         for metadata in islice(among, _MOST_READ):
-            if request := await _read(client, f"{namespace}/{metadata['name']}"):
+            name = f"{namespace}/{metadata['name']}"
+            if request := by_uid.get(metadata["uid"]) or await _read(client, name):
                 yield request
 
     # A denial holds until a run has other files, even if a later one returns to the denied ones.

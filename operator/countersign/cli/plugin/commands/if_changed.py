@@ -161,7 +161,7 @@ class IfChanged:
         others = [request for request in recent if request.metadata.uid not in own]
         history = History()
         if plan.leftovers or not (plan.does_more_than_hooks or self._own):
-            history = await other_requests.history_of(client, run, dry_run)
+            history = await other_requests.history_of(client, run, dry_run, recent)
         goal = self.until.goal if self.until.wait else None
         return Situation(run, plan, goal, others, self._own, history)
 
