@@ -147,7 +147,7 @@ def test_a_release_moves_to_a_pipeline_and_ends_as_after_helm_upgrade(team, shel
     [request] = team.requests().values()
     assert not any(step.get("changes") for step in request["status"]["plan"]["steps"])
 
-    assert "first release after Helm's" in approved_run(team, shell(release, TAG="1", **pipeline))
+    assert "Record the release of" in approved_run(team, shell(release, TAG="1", **pipeline))
 
     (tmp_path / "values.yaml").write_text(VALUES.replace("true", "false"))
     assert "no longer have Ingress" in approved_run(team, shell(release, TAG="2", **pipeline))

@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
 from http import HTTPStatus
-from typing import Any
+from typing import Any, Self
 
 from pydantic import Field
 
@@ -179,11 +179,7 @@ class Apply(DryRunOperation):
         takes_over = self._label is not None and release_of(live) is None
         return takes_over or (self._is_client_side and bool(self.parameters.replaces_helm))
 
-    def with_parameters(self, **values: object) -> Apply:
-        return self.having(self.parameters.model_copy(update=values))
-
-    def with_manifest(self, manifest: JsonObject) -> Apply:
-        """Return the same operation with another manifest for its one target."""
+    def with_manifest(self, manifest: JsonObject) -> Self:
         return self.with_parameters(manifest=_text(manifest, self.one))
 
     def for_request(self, uid: str) -> Operation:
@@ -197,10 +193,10 @@ class Apply(DryRunOperation):
         renamed = {**manifest, "metadata": {**manifest["metadata"], "name": name}}
         return self.on(target).with_manifest(renamed)
 
-    def split(self, namespace: str) -> tuple[Apply, ...]:
+    def split(self, namespace: str) -> tuple[Operation, ...]:
         """Return one Apply for each object of the manifest."""
         found = read_manifest(self.parameters.manifest)
-        parts: dict[Target, Apply] = {}
+        parts: dict[Target, Operation] = {}
         for manifest in found:
             target = target_of(manifest).in_namespace(namespace)
             if target in parts:

@@ -111,7 +111,11 @@ class DeleteResource(DeleteOperation):
     def as_reverse(self) -> Operation:
         if not may_own_secret(self.one):
             return self
-        return self.having(self.parameters.model_copy(update={"cascade": "orphan"}))
+        return self.with_parameters(cascade="orphan")
+
+    @property
+    def deletes_dependents(self) -> bool:
+        return self.parameters.cascade != "orphan"
 
     @property
     def spares_secret(self) -> bool:

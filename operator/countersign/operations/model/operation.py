@@ -166,6 +166,14 @@ class Operation(Definition, ABC):
         """Return the same operation with these parameters."""
         return self.model_copy(update={"parameters": parameters})
 
+    def with_parameters(self, **values: object) -> Self:
+        """Return the same operation with other values for some of its parameters."""
+        return self.having(self.parameters.model_copy(update=values))
+
+    def with_manifest(self, manifest: JsonObject) -> Self:
+        """If it applies a manifest to one target: return the same operation with another one."""
+        return self
+
     def in_namespace(self, namespace: str) -> Self:
         """Return the operation with this namespace for targets that have none."""
         target = None if self.target is None else self.target.in_namespace(namespace)
@@ -185,6 +193,11 @@ class Operation(Definition, ABC):
     def as_reverse(self) -> Operation:
         """Return what runs if this operation, on one object, is a rollback or part of an undo."""
         return self
+
+    @property
+    def deletes_dependents(self) -> bool:
+        """Whether Kubernetes also deletes the objects that its target owns."""
+        return False
 
     @property
     def spares_secret(self) -> bool:

@@ -16,10 +16,8 @@ from countersign.lifecycle.planning.steps.needed_restarts import NeededRestarts
 from countersign.lifecycle.planning.steps.plan_builder import PlanBuilder
 from countersign.lifecycle.planning.steps.stages import Placed, Stage, stages_of
 from countersign.lifecycle.planning.steps.waits import WaitPlanner
-from countersign.operations.apply import Apply
-from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.hook_phase import HookPhase
-from countersign.operations.model.operation import Operation
+from countersign.operations.model.operation import OPERATIONS, Operation
 from countersign.operations.model.wait import Wait, awaited
 from countersign.parsing.runbook import ReadOnly
 
@@ -90,7 +88,7 @@ class ActionPlanner:
             raise RejectedError("Invalid", message)
         await self._check_account(operation, undone)
         operation = await look_up(self.request, operation, self.builder.view)
-        if not (isinstance(operation, Apply) and operation.has_stages and undone is None):
+        if undone is not None or not operation.has_stages:
             first = len(self.builder.drafts)
             await self._add_steps(operation, undone)
             if operation.manifest:
@@ -133,7 +131,7 @@ class ActionPlanner:
 
     async def _add_deletion(self, hook: Placed, phase: HookPhase) -> None:
         first = len(self.builder.drafts)
-        await self._add(DeleteResource(target=hook.operation.one), None)
+        await self._add(OPERATIONS["DeleteResource"](target=hook.operation.one), None)
         self.builder.mark_as_hook(first, phase)
 
     async def _add_steps(self, operation: Operation, undone: str | None) -> None:
@@ -149,7 +147,7 @@ class ActionPlanner:
                 self.waits.notes.append(why)
                 continue
             own = on_one.as_reverse() if undone else on_one.for_request(request.metadata.uid)
-            if isinstance(own, Apply) and own.one in self.leftovers.freed:
+            if own.manifest and own.one in self.leftovers.freed:
                 own = own.with_parameters(force_conflicts=True)
             await builder.add(request, own, undone)
 

@@ -7,8 +7,8 @@ from typing import NamedTuple, cast
 from countersign.cluster.interface import JsonObject
 from countersign.cluster.objects import part
 from countersign.errors import RejectedError
-from countersign.operations.apply import Apply
 from countersign.operations.model.hook_phase import HookPhase
+from countersign.operations.model.operation import Operation
 from countersign.operations.objects.hooks import (
     is_deleted_after,
     is_for_argo_cd,
@@ -27,7 +27,7 @@ _OCCASION_LIMIT = 63
 class Placed(NamedTuple):
     """An operation on one object. ``hook`` is None for an ordinary object."""
 
-    operation: Apply
+    operation: Operation
     manifest: JsonObject
     hook: HookPhase | None
 
@@ -54,7 +54,7 @@ class Stage(NamedTuple):
     """Whether all earlier steps have to be complete before it starts."""
 
 
-def stages_of(objects: Sequence[Apply], *, is_installation: bool) -> list[Stage]:
+def stages_of(objects: Sequence[Operation], *, is_installation: bool) -> list[Stage]:
     """Return the stages of a manifest in their order. Raises ``RejectedError``."""
     placed = [*_placed(operation, is_installation=is_installation) for operation in objects]
     is_argo_cd = any(is_for_argo_cd(entry.manifest) for entry in placed)
@@ -102,7 +102,7 @@ def _deletions(phase: HookPhase, placed: Sequence[Placed]) -> Iterator[Stage]:
         yield Stage(phase, deleted=temporary, is_gate=True)
 
 
-def _placed(operation: Apply, *, is_installation: bool) -> list[Placed]:
+def _placed(operation: Operation, *, is_installation: bool) -> list[Placed]:
     """Return an object once for each time that it is written."""
     manifest, target = cast("JsonObject", operation.written()), operation.one
     if occasion := unknown_occasion(manifest):
@@ -123,7 +123,7 @@ def _placed(operation: Apply, *, is_installation: bool) -> list[Placed]:
     return [Placed(operation, manifest, phase) for phase in phases]
 
 
-def _outlasting_a_restart(job: Apply, manifest: JsonObject) -> Apply:
+def _outlasting_a_restart(job: Operation, manifest: JsonObject) -> Operation:
     """A Job that ends while the operator is down has to stay until its result is read."""
     lifetime = part(manifest, "spec").get("ttlSecondsAfterFinished")
     if not isinstance(lifetime, int) or lifetime >= MIN_TTL:

@@ -12,9 +12,8 @@ from countersign.lifecycle.planning.dry_runs.granted_kinds import (
     granted_kinds,
     objects_of_kinds,
 )
-from countersign.operations.delete_resource import DeleteResource
 from countersign.operations.model.affected_pods import USED_BY_PODS
-from countersign.operations.model.operation import Draft
+from countersign.operations.model.operation import Draft, Operation
 from countersign.operations.model.target import FUTURE_UID
 from countersign.operations.reverse.secret_owners import may_own_secret, name_of_secret
 from countersign.schema.notices import DEPENDENTS, Notice
@@ -45,11 +44,10 @@ async def dependents_warnings(api: Api, drafts: Sequence[Drafted]) -> list[Notic
     return warnings
 
 
-def _cascades(operation: object, draft: Draft) -> bool:
-    if not (isinstance(operation, DeleteResource) and operation.parameters.cascade != "orphan"):
-        return False
+def _cascades(operation: Operation, draft: Draft) -> bool:
     is_stored = draft.target.namespace is not None and draft.target.uid != FUTURE_UID
-    return is_stored and bool(draft.changes) and draft.target.kind not in ("Pod", "Job")
+    is_deleted = operation.deletes_dependents and is_stored and bool(draft.changes)
+    return is_deleted and draft.target.kind not in ("Pod", "Job")
 
 
 def _owner_uids(live: JsonObject) -> set[str]:
