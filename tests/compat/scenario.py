@@ -15,6 +15,7 @@ from tests.support.cases.objects import apply
 from tests.support.cluster.caller import OWN
 from tests.support.cluster.holds import argo_cd_applies, in_git
 from tests.support.cluster.on_call import OnCall
+from tests.support.cluster.pipeline import label_as_released
 from tests.support.cluster.pod_accounts import let_edit
 from tests.support.cluster.policies import apply_policy
 from tests.support.cluster.team import JsonObject, Team, condition
@@ -30,6 +31,7 @@ from tests.support.network.fault_proxy import (
 )
 from tests.support.objects.workloads import config_map, workload
 from tests.support.releases import released
+from tests.support.releases.released import is_before
 from tests.support.services.chat_services import TOKENS, FakeSlack, FakeTelegram, bots
 
 ALWAYS = 1_000_000
@@ -365,6 +367,9 @@ def pipeline_runs(users: Users, scratch: Path) -> None:
     team.kubectl("apply", "-f", str(file))
     team.settled()
     run = ("propose", "-f", str(file), "--if-changed", "--wait")
+    if not is_before(users.release, "0.13.0"):
+        label_as_released(team, web)
+        run = (*run, "--release=web")
     users.run(team, "agent", *run, "--for=healthy")
     team.kubectl("set", "env", "deployment/web", "HOTFIX=on")
     team.settled()

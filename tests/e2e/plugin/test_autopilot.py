@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.support.cluster.pipeline import label_as_released
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.team import temporary_team
@@ -47,9 +48,10 @@ def test_a_file_that_would_change_only_that_annotation_changes_nothing(team, tmp
     web, file = workload("Deployment", replicas=1), tmp_path / "web.json"
     web["metadata"]["annotations"] = {KEY: "100m"}
     team.kubectl("apply", "-f-", input=json.dumps(web))
+    label_as_released(team, web)
     team.settled()
     file.write_text(json.dumps(web).replace("100m", "200m"))
-    said = People(team).run("agent", "propose", "-f", str(file), "--if-changed")
+    said = People(team).run("agent", "propose", "-f", str(file), "--if-changed", "--release=web")
     assert "Nothing to change" in said.out + said.err
     web["spec"]["template"]["metadata"]["annotations"] = {KEY: "in the template, it replaces pods"}
     file.write_text(json.dumps(web))

@@ -11,7 +11,13 @@ from countersign.api.approval_request import ApprovalRequest
 from countersign.client import connect
 from countersign.client.releases.other_requests import cancel_superseded
 from tests.support.cases.objects import apply
-from tests.support.cluster.pipeline import approvable, ended, run_pipeline, started_pipeline
+from tests.support.cluster.pipeline import (
+    approvable,
+    ended,
+    label_as_released,
+    run_pipeline,
+    started_pipeline,
+)
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.steps import env_of
@@ -72,6 +78,7 @@ def test_a_repeated_run_does_not_pass_after_a_failed_rollout(team, tmp_path):
     web["spec"] |= {"progressDeadlineSeconds": 1}
     web["spec"]["template"]["spec"]["nodeSelector"] = {"pool": "missing"}
     team.create(settings, web)
+    label_as_released(team, settings, web)
     again = run_pipeline(team, tmp_path, settings, web, approves=False)
     assert (again.status, "0 of 1 pods ready (Unschedulable)" in again.err) == (1, True), again
 
@@ -98,6 +105,7 @@ def test_a_retry_has_the_result_of_the_request_that_still_runs(team, tmp_path):
 def test_an_unchanged_release_passes_only_while_its_page_works(team, tmp_path):
     database = workload("StatefulSet", "db", updateStrategy={"type": "OnDelete"})
     team.create(*release("10"), database)
+    label_as_released(team, *release("10"), database)
     team.settled()
     team.settled("db", "StatefulSet")
     works = run_pipeline(team, tmp_path, *release("10"), database, approves=False)
@@ -112,6 +120,7 @@ def test_an_unchanged_release_passes_only_while_its_page_works(team, tmp_path):
 @pytest.mark.extended
 def test_a_newer_run_cancels_the_request_that_a_retry_has_left_open(team, tmp_path):
     team.add(*release("10"))
+    label_as_released(team, *release("10"))
     team.settled()
     with started_pipeline(team, tmp_path, *release("50")):
         [name] = eventually(lambda: approvable(team), what="a proposal")
@@ -142,6 +151,7 @@ async def test_a_cancellation_never_hits_a_request_that_has_just_been_approved(t
 def test_a_hotfix_that_was_copied_into_the_files_can_be_removed_by_them(default_team, tmp_path):
     team, (settings, web) = default_team, release("10")
     kubectl_apply(team, settings, web)
+    label_as_released(team, settings, web)
     team.kubectl("set", "env", "deployment/web", "HOTFIX=on")
     team.settled()
     copied = deepcopy(web)

@@ -9,6 +9,7 @@ from tests.support.cluster.pipeline import (
     answer_until_end,
     approvable,
     ended,
+    label_as_released,
     run_pipeline,
     started_pipeline,
 )
@@ -41,11 +42,11 @@ def text_of(said):
 
 @pytest.mark.extended
 @pytest.mark.parametrize("options", [(), ("--server-side",)], ids=["Helm 3", "Helm 4"])
-def test_the_first_run_after_helm_removes_its_fields_and_names_its_objects(team, tmp_path, options):
+def test_the_first_run_after_helm_removes_its_fields_and_ends_its_warnings(team, tmp_path, options):
     web = workload("Deployment")
     of_helm = deepcopy(web)
     of_helm["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "DEBUG", "value": "1"}]
-    for body in (config_map(a="1", b="2"), of_helm, cron_job()):
+    for body in (config_map(a="1", b="2"), of_helm):
         body["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm", "app": "web"}
         body["metadata"]["annotations"] = {"meta.helm.sh/release-name": "shop"}
         verb = "apply" if options else "create"
@@ -53,10 +54,16 @@ def test_the_first_run_after_helm_removes_its_fields_and_names_its_objects(team,
     team.kubectl("set", "env", "deployment/web", "HOTFIX=on")
     team.settled()
     said = run_pipeline(team, tmp_path, config_map(a="1"), web)
-    assert (said.status, "propose 'kubectl delete cronjob/report'" in said.err) == (0, True), said
+    assert (said.status, "Helm manages" in said.err) == (0, False), said
+    assert team.get("Deployment", "web")["metadata"]["labels"] == {
+        "app.kubernetes.io/managed-by": "Helm",
+        "countersign.dev/release": "web",
+    }
     assert env_of(team.get("Deployment", "web")) == {"HOTFIX": "on"}
     assert team.get("ConfigMap", "settings")["data"] == {"a": "1"}
     assert text_of(said).count("Needs 1") == 1, said
+    team.propose("hotfix", action="kubectl set image deployment/web main=example/web:9")
+    assert "Helm" not in str(team.planned("hotfix")["plan"].get("notices"))
 
 
 @pytest.mark.usefixtures("without_cron_job")
@@ -69,10 +76,7 @@ def test_a_deletion_needs_an_approver_and_is_proposed_until_one_answers(team, tm
 
     said = run_pipeline(team, tmp_path)
     assert (said.status, team.find("CronJob", "report")) == (0, None), said
-    assert (
-        "kubectl delete configmap/settings" in said.err,
-        bool(team.find("ConfigMap", "settings")),
-    ) == (True, True)
+    assert team.find("ConfigMap", "settings")
 
 
 @pytest.mark.extended
@@ -100,7 +104,7 @@ def test_a_denied_deletion_is_green_and_remembered(team, tmp_path):
         said = ended(run)
     assert (said.status, "so its objects stay" in text_of(said)) == (0, True), said
     again = run_pipeline(team, tmp_path, approves=False)
-    assert (again.status, "report" in text_of(again)) == (0, False), again
+    assert (again.status, "an approver has denied" in text_of(again)) == (0, True), again
     assert team.find("CronJob", "report")
 
 
@@ -122,5 +126,6 @@ def test_a_requester_who_cannot_view_deletes_only_what_exists(team, tmp_path):
     said = run_pipeline(team, tmp_path, approves=False)
     assert (said.status, "no longer have" in text_of(said)) == (0, False), said
     team.create(cron_job())
+    label_as_released(team, cron_job())
     said = run_pipeline(team, tmp_path)
     assert (said.status, team.find("CronJob", "report")) == (0, None), said

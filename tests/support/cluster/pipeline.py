@@ -25,6 +25,15 @@ def guide_command(expires: str = "1h", release: str | None = "web") -> list[str]
     return command.replace("--expires 1h", f"--expires {expires}").split()
 
 
+def label_as_released(team: Team, *objects: JsonObject) -> None:
+    """Give existing objects the label that a first run would, so that they need no change."""
+    for body in objects:
+        value = "" if body["kind"] == "ConfigMap" else "web"
+        labels = {"metadata": {"labels": {"countersign.dev/release": value}}}
+        name = body["metadata"]["name"]
+        team.by("admin").merge(body["kind"], team.namespace, name, labels).accepted()
+
+
 def run_pipeline(
     team: Team, folder: Path, *objects: JsonObject, approves: bool = True, **options: Any
 ) -> Said:
@@ -62,7 +71,7 @@ def started_pipeline(
 ) -> Iterator[subprocess.Popen[str]]:
     """Add the objects to the release's files, and run the command until the block ends.
 
-    ``programs`` is a folder with the plugin of 0.12.0, which has no ``--release``.
+    ``programs`` is a folder with a released plugin, which may not know ``--release``.
     """
     (folder / "release").mkdir(exist_ok=True)
     for each in objects:

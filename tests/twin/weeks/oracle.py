@@ -18,7 +18,13 @@ from tests.twin.twins import LAST_APPLIED
 from tests.twin.weeks.commits import Commit
 
 _UID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-_BOOKKEEPING = (STAMP, LAST_APPLIED, "kubectl.kubernetes.io/restartedAt", *ROLLOUT_COUNTERS)
+_BOOKKEEPING = (
+    STAMP,
+    LAST_APPLIED,
+    "kubectl.kubernetes.io/restartedAt",
+    *ROLLOUT_COUNTERS,
+    "countersign.dev/release",
+)
 
 
 def name_of(body: JsonObject) -> tuple[str, str]:

@@ -13,7 +13,7 @@ from pathlib import Path
 from devcluster import Cluster
 from devcluster.errors import CommandError
 from tests.support.cluster.caller import place, request_object
-from tests.support.cluster.pipeline import guide_command
+from tests.support.cluster.pipeline import guide_command, label_as_released
 from tests.support.cluster.plugin import People
 from tests.support.cluster.policies import apply_policy, delete_policies
 from tests.support.cluster.recommended_team import teams
@@ -79,6 +79,7 @@ class Player:
     def play(self) -> None:
         for team in (self.team, self.oracle.twin):
             kubectl_apply(team, self.week.installed.objects)
+        label_as_released(self.team, *self.week.installed.release)
         self._until(lambda: not self.oracle.unmet_conditions(self.week.installed), "the first pods")
         for event in self.week.events:
             self.played.story.append(str(event))
