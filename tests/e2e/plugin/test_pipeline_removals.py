@@ -47,7 +47,7 @@ def test_the_first_run_after_helm_removes_its_fields_and_ends_its_warnings(team,
     of_helm = deepcopy(web)
     of_helm["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "DEBUG", "value": "1"}]
     for body in (config_map(a="1", b="2"), of_helm):
-        body["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm", "app": "web"}
+        body["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm", "tier": "old"}
         body["metadata"]["annotations"] = {"meta.helm.sh/release-name": "shop"}
         verb = "apply" if options else "create"
         team.kubectl(verb, *options, "--field-manager=helm", "-f", "-", input=json.dumps(body))
@@ -56,6 +56,7 @@ def test_the_first_run_after_helm_removes_its_fields_and_ends_its_warnings(team,
     said = run_pipeline(team, tmp_path, config_map(a="1"), web)
     assert (said.status, "Helm manages" in said.err) == (0, False), said
     assert team.get("Deployment", "web")["metadata"]["labels"] == {
+        "app": "web",
         "app.kubernetes.io/managed-by": "Helm",
         "countersign.dev/release": "web",
     }

@@ -147,10 +147,11 @@ class Oracle:
             actual.pop(_AUTOSCALER, None)
         if difference := difference_of(expected, actual):
             yield f"The objects are not as Helm leaves them:\n{difference}"
-        theirs, ours = (own.objects(*WORKLOADS) for own in (helm.history, history))
-        for name in theirs.keys() & ours.keys() if helm.status == 0 else ():
-            if theirs[name]["spec"]["replicas"] != ours[name]["spec"]["replicas"]:
-                yield f"{name} has other replicas than with Helm."
+        # Helm deletes an autoscaler last, so that can change the replicas of its twin once more.
+        for name, live in history.objects(*WORKLOADS).items() if helm.status == 0 else ():
+            wanted = helm.ordinary.get(name, {}).get("spec", {}).get("replicas")
+            if wanted not in (None, live["spec"]["replicas"]):
+                yield f"{name} has other replicas than its file."
 
 
 def _faults_of_delete_policies(helm: Release, run: Release) -> Iterator[str]:
