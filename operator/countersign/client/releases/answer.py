@@ -5,7 +5,7 @@ first run and its retry are judged alike.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import dropwhile
 
 from countersign.api.approval_request import ApprovalRequest
@@ -54,7 +54,7 @@ class Situation:
     goal: Goal | None
     others: Sequence[ApprovalRequest] = ()
     own: Sequence[ApprovalRequest] = ()
-    history: History = History()  # noqa: RUF009 - a named tuple
+    history: History = field(default_factory=History)
 
     @property
     def to_delete(self) -> tuple[Leftover, ...]:

@@ -105,6 +105,22 @@ async def test_a_new_tag_of_a_hook_gains_nothing_over_its_last_run():
     assert await risk_of(HOOK, [], [LAST_RUN]) == "medium"
 
 
+async def test_an_argument_that_looks_like_an_image_still_makes_another_command():
+    last_run = changed(LAST_RUN, {"args": ["example/migrations:1"]})
+    assert (
+        await risk_of(changed(HOOK, {"args": ["example/migrations:1"]}), [], [last_run]) == "medium"
+    )
+    assert await risk_of(changed(HOOK, {"args": ["example/dump:1"]}), [], [last_run]) == "high"
+
+
+async def test_a_variable_that_looks_like_an_image_is_still_another_variable():
+    def running(body, tool):
+        return changed(body, {"env": [{"name": "TOOL", "value": tool}]})
+
+    last_run = running(LAST_RUN, "example/migrations:1")
+    assert await risk_of(running(HOOK, "example/dump:1"), [], [last_run]) == "high"
+
+
 async def test_the_level_of_a_hook_is_not_added_to_that_of_a_workload_without_spare_pods():
     database = app("StatefulSet", "db", secret="root")
     ready = database | {"status": {"replicas": 1, "readyReplicas": 1}}

@@ -104,7 +104,7 @@ async def leftovers_of(
         if listed.target.identity not in wanted and is_left_to_pipeline(listed.live)
     ]
     if is_unnamed:
-        _check_same_application(release, [*in_files, *lacked], lacked)
+        _check_same_application(release, in_files, lacked)
     if not request.spec.dry_run:
         return Leftovers()
     lacked.sort(key=lambda listed: -rank_of_kind(listed.target.kind))
@@ -124,12 +124,14 @@ async def _kinds_in(api: Api, files: Sequence[Operation]) -> set[Resource]:
 
 
 def _check_same_application(
-    release: str, labeled: Sequence[Listed], lacked: Sequence[Listed]
+    release: str, in_files: Sequence[Listed], lacked: Sequence[Listed]
 ) -> None:
     """Two applications can have the same requester and arguments, but they share no workload."""
+    labeled = [*in_files, *lacked]
+    kept = {listed.target.identity for listed in in_files}
     deletable = [listed for listed in labeled if not _may_hold_data(listed)]
     subjects = [listed for listed in labeled if listed.target.kind in OF_RELEASES] or deletable
-    if subjects and all(listed in lacked for listed in subjects):
+    if subjects and kept.isdisjoint(listed.target.identity for listed in subjects):
         names = clip(listing(listed.target.key for listed in subjects), _NAMES_LIMIT)
         raise RejectedError(
             "Conflict",
